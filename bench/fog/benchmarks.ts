@@ -14,15 +14,14 @@ export interface Benchmark {
 export function benchmarks(isQuick: boolean): readonly Benchmark[] {
   const seconds = isQuick ? 1 : 6;
   const exponent = isQuick ? 16 : 20;
-  const million = isQuick ? 20_000 : 1_000_000;
-  const startup = (title: string, kind: ServerKind, records: number, ...flags: string[]): Benchmark => {
-    const name = `startup.${title}.${records}.`;
+  const startup = (kind: ServerKind, records: number): Benchmark => {
+    const name = `startup.${kind}.${records}.`;
     return {
       name,
       // Release 0.2 would take over an hour to load the larger size.
       isComparable: records <= 1_000_000,
       measure: async () =>
-        (await import("./startup-figures.ts")).startupFigures(name, { kind, records, seconds, flags }),
+        (await import("./startup-figures.ts")).startupFigures(name, { kind, records, seconds }),
     };
   };
   return [
@@ -41,9 +40,13 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
       measure: async () => (await import("./stash-figures.ts")).stashFigures(leaves, isQuick ? 1e6 : 2e7),
     })),
     ...(isQuick ? [20_000] : [1_000_000, 10_000_000]).flatMap((records) =>
-      (["view", "ledger"] as const).map((kind) => startup(kind, kind, records)),
+      (["view", "ledger"] as const).map((kind) => startup(kind, records)),
     ),
-    startup("view-partitions", "view", million, "--partitions=2"),
+    {
+      name: "stripes.",
+      measure: async () =>
+        (await import("./stripe-figures.ts")).stripeFigures(isQuick ? 20_000 : 10_000_000, seconds),
+    },
     ...(isQuick ? [100_000] : [1_000_000, 10_000_000]).map((count) => ({
       name: `restart.${count}.`,
       isComparable: true,

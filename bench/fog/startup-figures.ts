@@ -17,8 +17,6 @@ export interface StartupOptions {
   readonly records: number;
   /** The duration of the query measurement. */
   readonly seconds: number;
-  /** Further flags for the server's command. */
-  readonly flags: readonly string[];
 }
 
 /**
@@ -26,14 +24,14 @@ export interface StartupOptions {
  * of attested queries. Runs only on Linux. The generated data is cached in .state/bench/fog.
  */
 export async function startupFigures(prefix: string, options: StartupOptions): Promise<Figure[]> {
-  const { kind, records, seconds, flags } = options;
+  const { kind, records, seconds } = options;
   const cacheDirectory = join(process.cwd(), ".state/bench/fog");
   await using stack = new AsyncDisposableStack();
   const source =
     kind === "view"
       ? `--database-url=${await prepareDatabase(cacheDirectory, records, stack)}`
       : `--ledger-db=${await prepareLedger(cacheDirectory, records)}`;
-  const server = stack.use(await startServer(kind, [source, `--omap-capacity=${records}`, ...flags]));
+  const server = stack.use(await startServer(kind, [source, `--omap-capacity=${records}`]));
   const startup = readCpuTimes(server.pid);
   // A key image store can be ready up to 100 blocks early.
   await sleep(1000);

@@ -15,10 +15,10 @@ const WARM_UP_SECONDS = 2;
 const PEAK_TIMEOUT_MS = 60_000;
 
 /** A number of wallets that keeps a partitioned map's batches full. */
-const BUSY_WALLETS = 96;
+export const BUSY_WALLETS = 96;
 
 /** The number of search keys in an idle phone's query. */
-const SMALL_QUERY_KEYS = 10;
+export const SMALL_QUERY_KEYS = 10;
 const SINGLE_QUERIES = 200;
 
 /** The share of a map's capacity that is filled. */
@@ -168,7 +168,7 @@ function queriesPerSession(sessions: number, seconds: number, keys: number): num
 }
 
 /** Measures the queries per second when each wallet sends its next query as soon as it has a response. */
-async function peakRate(server: RunningServer, seconds: number, keys: number, sessions = WALLETS) {
+export async function peakRate(server: RunningServer, seconds: number, keys: number, sessions = WALLETS) {
   const queries = queriesPerSession(sessions, WARM_UP_SECONDS + seconds, keys);
   using open = await openSessions(server, { sessions, queries, keys });
   const run = async (duration: number) => {
@@ -197,7 +197,7 @@ async function peakRate(server: RunningServer, seconds: number, keys: number, se
 }
 
 /** Returns the median response time of an otherwise idle server, in milliseconds. */
-async function timeSingleQuery(server: ServerAddress, keys: number): Promise<number> {
+export async function timeSingleQuery(server: ServerAddress, keys: number): Promise<number> {
   using open = await openSessions(server, { sessions: 1, queries: SINGLE_QUERIES, keys });
   const times: number[] = [];
   while (times.length < SINGLE_QUERIES) {
