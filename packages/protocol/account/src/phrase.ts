@@ -97,7 +97,11 @@ function withoutLabels(text: string): string {
     const sign = line.search(/[:=]/);
     return /\p{L}/u.test(line.slice(0, Math.max(sign, 0))) ? line.slice(sign) : line;
   });
-  return lines.join("\n").replace(/\bword(?=\s*[0-9])/g, "");
+  const bare = lines.join("\n");
+  // In "7. word 8. rocket", it is the seventh word. A label appears before most numbers.
+  const label = /\bword(?=\s*[0-9])/g;
+  const count = (pattern: RegExp) => bare.match(pattern)?.length ?? 0;
+  return count(label) > count(/[0-9]+/g) / 2 ? bare.replace(label, "") : bare;
 }
 
 /**

@@ -38,3 +38,18 @@ test.each([
     mistake: { type: "rootEntropy", count },
   });
 });
+
+test.for([
+  ["a numbered list", (word: string, number: number) => `${number}. ${word}`, " "],
+  ["a grid with each number on its own line", (word: string, number: number) => `${number}\n${word}`, "\n"],
+  ["a labeled list", (word: string, number: number) => `Word ${number} ${word}`, "\n"],
+] as const)('keeps "word" at every position in part of %s', ([, format, separator]) => {
+  const others = "loop become dolphin immune early vintage sport under exchange armed vessel".split(" ");
+  for (const first of [1, 13]) {
+    for (let position = 0; position <= others.length; position++) {
+      const words = others.toSpliced(position, 0, "word");
+      const text = words.map((word, index) => format(word, first + index)).join(separator);
+      expect(readPhrase(text).words).toEqual(words);
+    }
+  }
+});
