@@ -1,8 +1,8 @@
 import { randomInt } from "node:crypto";
 import { getOutputsRequestCodec, getOutputsResponseCodec } from "@mobilecoin-ts/fog";
-import { impliedMerkleRoot, isMembershipProofValid, RING_SIZE, txOutCodec } from "@mobilecoin-ts/transaction";
+import { impliedMerkleRoot, isMembershipProofValid, RING_SIZE } from "@mobilecoin-ts/transaction";
 import { OutputStore } from "../../packages/fog/ledger/src/enclave/output-store.ts";
-import { sampleTxOut } from "../../packages/fog/ledger/src/testing/sample-tx-outs.ts";
+import { packTxOuts, sampleTxOut } from "../../packages/fog/ledger/src/testing/sample-tx-outs.ts";
 import type { Figure } from "./figure.ts";
 
 const LOAD_BATCH = 10_000;
@@ -19,12 +19,12 @@ function measure(work: () => void): number {
 /** Measures a full map of oblivious outputs: its load, its memory, and the rings of a payment with two inputs. */
 export function outputFigures(count: number): Figure[] {
   // The store's work does not depend on the contents, so one batch is repeated.
-  const txOuts = Array.from({ length: LOAD_BATCH }, (_, i) => txOutCodec.encode(sampleTxOut(i)));
+  const records = packTxOuts(Array.from({ length: LOAD_BATCH }, (_, i) => sampleTxOut(i)));
   const emptyBytes = process.memoryUsage.rss();
   const store = new OutputStore(count);
   const loadMs = measure(() => {
     for (let firstIndex = 0; firstIndex < count; firstIndex += LOAD_BATCH) {
-      store.add({ firstIndex, txOuts, blockCount: 1n, latestBlockVersion: 3 });
+      store.add({ firstIndex, records, blockCount: 1n, latestBlockVersion: 3 });
     }
     store.finishLoading();
   });

@@ -50,12 +50,21 @@ test("ledger runs identically for spent and unspent key images (T3, T4)", () => 
   });
 });
 
-test("ledger runs identically for every requested output and its era (T8)", () => {
+test("ledger runs identically for every requested output and its layout (T8)", () => {
+  // Each result has its code, its amount's version, and the lengths of its token id and memo.
   expectIdentical("outputs", {
-    "the oldest outputs": "code 2, memo undefined; code 2, memo 66",
-    "the right edge": "code 2, memo undefined; code 2, memo 66",
-    "the same output twice": "code 2, memo 66; code 2, memo 66",
-    "beyond the ledger": "code 1, memo undefined; code 1, memo undefined",
+    "position 0 in the first page and in the incomplete one": "2,1,0,; 2,2,0,",
+    "position 1 in the first page and in the incomplete one": "2,2,0,; 2,1,8,",
+    "position 2 in the first page and in the incomplete one": "2,1,8,; 2,2,8,",
+    "position 3 in the first page and in the incomplete one": "2,2,8,; 2,1,0,66",
+    "position 4 in the first page and in the incomplete one": "2,1,0,66; 2,2,0,66",
+    "position 5 in the first page and in the incomplete one": "2,2,0,66; 2,1,8,66",
+    "position 6 in the first page and in the incomplete one": "2,1,8,66; 2,2,8,66",
+    "position 7 in the first page and in the incomplete one": "2,2,8,66; 1,,,",
+    "the incomplete page twice": "2,2,8,66; 2,2,0,",
+    "a complete page under an incomplete tile": "2,2,8,66; 2,2,8,",
+    "the same output twice": "2,1,8,; 2,1,8,",
+    "beyond the ledger": "1,,,; 1,,,",
   });
 });
 

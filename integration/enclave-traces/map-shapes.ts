@@ -3,8 +3,9 @@ import { COUNTER_LENGTH, SECRET_LENGTH } from "../../packages/fog/ingest/src/enc
 import {
   KEY_IMAGE_LENGTH,
   OUTPUT_KEY_SIZE,
-  OUTPUT_VALUE_SIZE,
+  PAGE_SIZE,
   SPEND_LENGTH,
+  TILE_SIZE,
 } from "../../packages/fog/ledger/src/calls/index.ts";
 import { type Layout, layoutOf } from "../../packages/fog/oblivious/src/layout.ts";
 import { ALIAS_SIZE } from "../../packages/fog/oblivious/src/partitions/batch-router.ts";
@@ -28,7 +29,8 @@ export const STORE_SHAPES: readonly (readonly [name: string, shape: Shape])[] = 
 export const MAP_SHAPES = [
   ...STORE_SHAPES,
   ["an ingest server's map", INGEST] as const,
-  ["the map of outputs", { keySize: OUTPUT_KEY_SIZE, valueSize: OUTPUT_VALUE_SIZE }] as const,
+  ["the map of output pages", { keySize: OUTPUT_KEY_SIZE, valueSize: PAGE_SIZE }] as const,
+  ["the map of tiles", { keySize: OUTPUT_KEY_SIZE, valueSize: TILE_SIZE }] as const,
   ...STORE_SHAPES.filter(([, { keySize }]) => keySize !== ALIAS_SIZE).map(
     ([name, shape]) => [`a partition of ${name}`, { ...shape, keySize: ALIAS_SIZE }] as const,
   ),

@@ -19,11 +19,10 @@ import {
 import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { type ShardedService, ShardProgram } from "@mobilecoin-ts/fog-shards/trusted";
 import type { PartitionThreads } from "@mobilecoin-ts/oblivious";
-import { txOutCodec } from "@mobilecoin-ts/transaction";
 import { packSpends } from "../../packages/fog/ledger/src/calls/index.ts";
 import { KeyImageService } from "../../packages/fog/ledger/src/enclave/key-image-service.ts";
 import { OutputStore } from "../../packages/fog/ledger/src/enclave/output-store.ts";
-import { sampleTxOut } from "../../packages/fog/ledger/src/testing/sample-tx-outs.ts";
+import { packTxOuts, sampleTxOut } from "../../packages/fog/ledger/src/testing/sample-tx-outs.ts";
 import { BATCH } from "../../packages/fog/oblivious/src/kernel.ts";
 import { createThreads, scrambled } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
 import { MAX_PAYLOAD_LENGTH } from "../../packages/fog/view/src/enclave/findings.ts";
@@ -191,24 +190,38 @@ export const ledgerScenarios: Scenarios = {
   "the zero key image and a later start block": check(2n ** 40n, 0, 9),
 };
 
-/** Returns a scenario that requests outputs from a ledger of 141, which has complete and incomplete tiles in both tiers. */
+/**
+ * Returns a scenario that requests outputs from a ledger of 143, which has complete and incomplete tiles in both tiers. Its
+ * incomplete page starts at 136. The layouts rotate from page to page, so that no position implies one.
+ */
 function getOutputs(...indices: bigint[]): Scenario {
   return async (trace) => {
     const store = new OutputStore(200, 2);
-    const txOuts = Array.from({ length: 141 }, (_, i) => txOutCodec.encode(sampleTxOut(i)));
-    store.add({ firstIndex: 0, txOuts, blockCount: 1n, latestBlockVersion: 3 });
+    const records = packTxOuts(Array.from({ length: 143 }, (_, i) => sampleTxOut(i, (i + (i >> 3)) % 8)));
+    store.add({ firstIndex: 0, records, blockCount: 1n, latestBlockVersion: 3 });
     store.finishLoading();
     const request = getOutputsRequestCodec.encode({ indices, merkleRootBlock: 0n });
     const { results } = getOutputsResponseCodec.decode(await trace(async () => store.answer(request)));
-    return results.map(({ code, output }) => `code ${code}, memo ${output.eMemo?.length}`).join("; ");
+    return results
+      .map(({ code, output: { maskedAmount, eMemo } }) =>
+        [code, maskedAmount?.version, maskedAmount?.maskedTokenId.length, eMemo?.length].join(),
+      )
+      .join("; ");
   };
 }
 
 export const outputScenarios: Scenarios = {
-  "the oldest outputs": getOutputs(0n, 1n),
-  "the right edge": getOutputs(140n, 131n),
+  ...Object.fromEntries(
+    [0n, 1n, 2n, 3n, 4n, 5n, 6n, 7n].map((position) => [
+      // The incomplete page lacks only its last output.
+      `position ${position} in the first page and in the incomplete one`,
+      getOutputs(position, 136n + position),
+    ]),
+  ),
+  "the incomplete page twice": getOutputs(142n, 136n),
+  "a complete page under an incomplete tile": getOutputs(135n, 131n),
   "the same output twice": getOutputs(66n, 66n),
-  "beyond the ledger": getOutputs(141n, 2n ** 64n - 1n),
+  "beyond the ledger": getOutputs(144n, 2n ** 64n - 1n),
 };
 
 /** Returns the bytes of more keys than one kernel call takes, by repeating a pattern. */

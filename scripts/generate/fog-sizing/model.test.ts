@@ -86,7 +86,7 @@ test("a small deployment has one unpadded server, and room for oblivious outputs
   // (20 × 1.5 − 10) × 8 / 7 for the second stripe
   expect(view).toMatchObject({ servers: 1, cores: 2, padding: 1, lookupMicros: near(160 / 7) });
   expect(ledger.enclaveBytes).toBe(8 * GIB);
-  expect(outputs).toMatchObject({ enclaveBytes: 32 * GIB, loadSeconds: near(300), paymentMillis: near(9) });
+  expect(outputs).toMatchObject({ enclaveBytes: 16 * GIB, loadSeconds: near(300), paymentMillis: near(9) });
 });
 
 test.each([

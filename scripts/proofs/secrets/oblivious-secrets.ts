@@ -195,8 +195,8 @@ function runValues(
   for (const name of ["stashSize", "rootOf", "pathAddress"]) machine.call(name, ask(machine, "valueTree"));
 }
 
-function runRouter(runs: Runs, keySize: number, valueSize: number): void {
-  const [partitions, share] = [3, 4];
+function runRouter(runs: Runs, keySize: number, valueSize: number, share: number): void {
+  const partitions = 3;
   const machine = runs.create();
   create(machine, "createRouter", keySize, valueSize, partitions, partitions * share);
   const fill = () => {
@@ -208,7 +208,7 @@ function runRouter(runs: Runs, keySize: number, valueSize: number): void {
     [1, 0, 0],
     [7, 0, 1],
     [7, 1, 0],
-    [9, 1, 1],
+    [partitions * share - 3, 1, 1],
   ] as const) {
     fill();
     // The result reports whether a share overflowed. It stays secret here, because only the caller branches on it.
@@ -227,7 +227,8 @@ export function proveKernelIsOblivious(binary = readBinary("oblivious")): void {
   runValues(runs, 240, 0, 5, 0);
   runValues(runs, 120, 32, 4, 0);
   runValues(runs, 24, 0, 6, 2);
-  runRouter(runs, 16, 240);
-  runRouter(runs, 32, 8);
+  runRouter(runs, 16, 240, 4);
+  // A sort of 42 keys merges ranges of several sizes, and has groups that cross its end.
+  runRouter(runs, 32, 8, 15);
   requireCoverage(runs.module, [...runs.module.exports.values()], runs.coverage, GAPS);
 }

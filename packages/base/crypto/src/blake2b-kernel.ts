@@ -125,6 +125,27 @@ export function blake2bRoot(
   return root;
 }
 
+/** Writes the hash of the bytes at offset `from` in `source` to offset `to` in `target`. */
+export type InPlaceHash = (source: DataView, from: number, target: DataView, to: number) => void;
+
+/**
+ * Returns a function that computes the BLAKE2b-256 hash of `tag` (at most 64 bytes) and one or two 32-byte hashes, without
+ * allocating. It leaves its input in kernel memory, so use it only for public data.
+ */
+export function prepareBlake2b256(tag: Uint8Array, hashCount: 1 | 2): InPlaceHash {
+  const padded = new Uint8Array(BLOCK_LENGTH);
+  padded.set(tag);
+  const first = BLOCK_ADDRESS + tag.length;
+  const length = tag.length + hashCount * HALF_LENGTH;
+  return (source, from, target, to) => {
+    block.set(padded);
+    copyHash(source, from, first);
+    if (hashCount === 2) copyHash(source, from + HALF_LENGTH, first + HALF_LENGTH);
+    run(INITIAL_STATE_ADDRESS, length, -1, 0, HALF_LENGTH);
+    for (let i = 0; i < HALF_LENGTH; i += 4) target.setInt32(to + i, words.getInt32(i, true), true);
+  };
+}
+
 /** Copies a hash into kernel memory. Unlike `set`, this needs no view of each hash. */
 function copyHash(source: DataView, offset: number, address: number): void {
   for (let i = 0; i < HALF_LENGTH; i += 4)

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bytesToHex, concat, u64le, utf8 } from "./bytes.ts";
-import { d, digest32 } from "./digestible.ts";
+import { createDigestTemplate, d, digest32, digestTemplate } from "./digestible.ts";
 import type { Digestible } from "./schema-types.ts";
 import { Transcript } from "./transcript.ts";
 
@@ -320,5 +320,23 @@ describe("a packed list", () => {
     for (const element of [d.bytes, d.bytesOf(3)]) {
       expect(() => hex("test", d.packedList(element), new Uint8Array(12))).toThrow(TypeError);
     }
+  });
+});
+
+describe("a digest template", () => {
+  test("has the value's digest at every alignment with a block", () => {
+    for (let length = 0; length < 340; length++) {
+      const value = Uint8Array.from({ length }, (_, i) => i);
+      expect(digestTemplate(createDigestTemplate("test", d.bytes, value))).toEqual(
+        digest32("test", d.bytes, value),
+      );
+    }
+  });
+
+  test.each([10_470, 30_000])("is refused for %i bytes, without disturbing the next hash", (length) => {
+    const before = hex("test", d.u64, 0n);
+    expect(() => createDigestTemplate("test", d.bytes, new Uint8Array(length))).toThrow("too long");
+    expect(() => createDigestTemplate("test", d.list(d.u64), Array(length).fill(1n))).toThrow("too long");
+    expect(hex("test", d.u64, 0n)).toBe(before);
   });
 });

@@ -15,6 +15,7 @@ import {
 import { bool, bytes, long, omissible, signed, unsigned } from "./primitive-schema.ts";
 import { within } from "./schema-parts.ts";
 import type { Digestible, FieldRule } from "./schema-types.ts";
+import { captureMessages } from "./strobe.ts";
 import { strobeOf, Transcript } from "./transcript.ts";
 
 type Snake<Name extends string> = Name extends `${infer First}${infer Rest}`
@@ -50,6 +51,29 @@ const DIGESTIBLE = new Transcript("digestible");
 export function digest32<T>(context: string | Uint8Array, schema: Digestible<T>, value: T): Uint8Array {
   const transcript = DIGESTIBLE.clone();
   schema.full(transcript, context, value);
+  return finishDigest(transcript);
+}
+
+/**
+ * Returns the bytes that `digest32` hashes for a small value. Each primitive's content appears in them unchanged, so a caller
+ * can overwrite it to get the template of another value with the same lengths.
+ *
+ * @throws TypeError if the value needs more than about 10 kB
+ */
+export function createDigestTemplate<T>(context: string, schema: Digestible<T>, value: T): Uint8Array {
+  return captureMessages((strobe) => schema.full(new Transcript(strobe), context, value));
+}
+
+const NO_SLOTS: readonly never[] = [];
+
+/** Returns the `digest32` of the value that a template from `createDigestTemplate` holds. */
+export function digestTemplate(template: Uint8Array): Uint8Array {
+  const transcript = DIGESTIBLE.clone();
+  strobeOf(transcript).appendPrepared(template, NO_SLOTS, NO_SLOTS);
+  return finishDigest(transcript);
+}
+
+function finishDigest(transcript: Transcript): Uint8Array {
   const strobe = strobeOf(transcript);
   strobe.metaAd(DIGEST, false);
   return strobe.lastPrf(32);

@@ -136,6 +136,19 @@ export function prepareMessage(label: Uint8Array, content: Uint8Array): Uint8Arr
   return message;
 }
 
+/** Returns the prepared messages that `write` appends, which must total at most `MAX_PIECE` bytes. */
+export function captureMessages(write: (strobe: Strobe128) => void): Uint8Array {
+  const strobe = Strobe128.create(new Uint8Array(0));
+  const start = end;
+  write(strobe);
+  // Absorbing frames the messages in place, and moves them.
+  const isWhole = active === strobe && unframed === start && end - start <= MAX_PIECE;
+  const messages = memory.slice(start, end);
+  strobe.lastPrf(0);
+  if (!isWhole) throw new TypeError("the hashed value is too long for a template");
+  return messages;
+}
+
 /**
  * The subset of STROBE-128 that Merlin uses: the meta-AD, AD, PRF and KEY operations over Keccak-f[1600] (01 section
  * 2.3).

@@ -106,7 +106,7 @@ describe("loading a map", () => {
     expect(bytesToHex(map.lookUp(items(keys), items([0], 24)).values)).toBe(bytesToHex(items(values, 24)));
 
   test("gives the same entries as setting them, for any capacity and load", () => {
-    for (const capacity of [...range(1, 40), 102, 205, 819, 1000]) {
+    for (const capacity of [...range(1, 140), 205, 819, 1000]) {
       for (const count of new Set([0, 1, capacity >> 5, capacity >> 1, capacity])) {
         const map = create(capacity);
         load(map, range(1, count));

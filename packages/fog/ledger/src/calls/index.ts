@@ -5,9 +5,12 @@ export {
   MAX_OUTPUT_CAPACITY,
   type NewOutputs,
   OUTPUT_KEY_SIZE,
-  OUTPUT_VALUE_SIZE,
-  planOutputMap,
+  PAGE_SIZE,
+  planOutputMaps,
   SIGNED_CAPACITY_VARIABLE,
   TILE_LEVELS,
+  TILE_SIZE,
+  TILE_WIDTH,
 } from "./output-map.ts";
+export { OUTPUT_RECORD_LENGTH, packOutput } from "./output-record.ts";
 export { KEY_IMAGE_LENGTH, MAX_KEY_IMAGES, packSpends, SPEND_LENGTH, type SpentBlock } from "./spends.ts";

@@ -8,7 +8,7 @@ import { KEY_IMAGE_QUERY_BYTES, MAX_KEY_IMAGES, type MapSize, type SpentBlocks }
 import { encodeResults, FINDING_LENGTH, notSpent, takeOver } from "./findings.ts";
 import { KeyImageMap } from "./key-image-map.ts";
 import type { OutputHandlers } from "./output-handlers.ts";
-import { isOutputsRequest } from "./output-records.ts";
+import { isOutputsRequest } from "./output-results.ts";
 import { mergeStandings, NOTHING_READ, type StoreStanding, storeStandingCodec } from "./store-progress.ts";
 
 type KeyImages = readonly Uint8Array[];

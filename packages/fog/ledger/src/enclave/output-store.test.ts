@@ -1,8 +1,11 @@
 import { getOutputsRequestCodec, getOutputsResponseCodec, OUTPUT_CODES } from "@mobilecoin-ts/fog";
 import { MerkleTree } from "@mobilecoin-ts/ledger";
 import { membershipProofCodec, txOutCodec, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
+import fc from "fast-check";
 import { expect, test } from "vitest";
-import { sampleTxOut } from "../testing/sample-tx-outs.ts";
+import { LAYOUT_AT, OUTPUT_RECORD_LENGTH } from "../calls/output-record.ts";
+import { randomTxOuts } from "../testing/random-tx-outs.ts";
+import { packTxOuts, sampleTxOut } from "../testing/sample-tx-outs.ts";
 import { OutputStore } from "./output-store.ts";
 
 const encodeRequest = (indices: readonly bigint[]) =>
@@ -14,7 +17,7 @@ function add(store: OutputStore, count: number) {
   const txOuts = Array.from({ length: count }, (_, i) => sampleTxOut(store.txOutCount + i));
   store.add({
     firstIndex: store.txOutCount,
-    txOuts: txOuts.map((txOut) => txOutCodec.encode(txOut)),
+    records: packTxOuts(txOuts),
     blockCount: 7n,
     latestBlockVersion: 3,
   });
@@ -51,6 +54,33 @@ test.for([
     }
   },
 );
+
+test("returns random outputs of every layout, however they are divided into calls", () => {
+  const batches = fc.array(fc.array(randomTxOuts, { maxLength: 40, size: "max" }), { maxLength: 6 });
+  fc.assert(
+    fc.property(batches, fc.nat(6), (calls, loadedCalls) => {
+      const txOuts = calls.flat();
+      const store = new OutputStore(Math.max(txOuts.length, 1), 2);
+      for (const [i, batch] of calls.entries()) {
+        if (i === loadedCalls) store.finishLoading();
+        const records = packTxOuts(batch);
+        store.add({ firstIndex: store.txOutCount, records, blockCount: 7n, latestBlockVersion: 3 });
+        // The host's buffer is reused after the call.
+        records.fill(0xee);
+      }
+      const tree = MerkleTree.of(txOuts.map(txOutMerkleLeaf));
+      expect(request(store, ...txOuts.map((_, i) => BigInt(i))).results).toEqual(
+        txOuts.map((output, i) => ({
+          index: BigInt(i),
+          code: OUTPUT_CODES.exists,
+          output,
+          proof: tree.proof(BigInt(i)),
+        })),
+      );
+    }),
+    { seed: 1, numRuns: 8 },
+  );
+});
 
 test("every index has a result of the same length, including those beyond the ledger", () => {
   const store = new OutputStore(100);
@@ -91,13 +121,25 @@ test("accepts unpacked indexes, and rejects malformed or too many", () => {
   }
 });
 
+test("adds nothing from a call with a malformed record", () => {
+  const store = new OutputStore(100);
+  add(store, 5);
+  const before = request(store, 4n, 5n);
+  const records = packTxOuts(Array.from({ length: 12 }, (_, i) => sampleTxOut(i)));
+  for (const malformed of [records.with(11 * OUTPUT_RECORD_LENGTH + LAYOUT_AT, 8), records.subarray(0, -1)]) {
+    const outputs = { firstIndex: 5, records: malformed, blockCount: 8n, latestBlockVersion: 3 };
+    expect(() => store.add(outputs)).toThrow(expect.objectContaining({ code: "InvalidState" }));
+  }
+  expect(request(store, 4n, 5n)).toEqual(before);
+});
+
 test("rejects a gap, and outputs beyond its capacity, without changing", () => {
   const store = new OutputStore(10);
   add(store, 9);
   const before = request(store, 8n);
   expect(() => add(store, 2)).toThrow("--oblivious-outputs is 10");
-  expect(() => store.add({ firstIndex: 10, txOuts: [], blockCount: 8n, latestBlockVersion: 3 })).toThrow(
-    "expected outputs from 9",
-  );
+  expect(() =>
+    store.add({ firstIndex: 10, records: packTxOuts([]), blockCount: 8n, latestBlockVersion: 3 }),
+  ).toThrow("expected outputs from 9");
   expect(request(store, 8n)).toEqual(before);
 });

@@ -2,35 +2,26 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { getOutputsResponseCodec } from "@mobilecoin-ts/fog";
 import { ShardError } from "@mobilecoin-ts/fog-shards/trusted";
 import { ObliviousError, ObliviousMap } from "@mobilecoin-ts/oblivious";
-import { MAX_BLOCK_VERSION, txOutCodec, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
+import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import {
   countTiers,
   MAX_OUTPUT_CAPACITY,
   type NewOutputs,
   OUTPUT_KEY_SIZE,
-  OUTPUT_VALUE_SIZE,
-  planOutputMap,
+  PAGE_SIZE,
+  planOutputMaps,
   TILE_LEVELS,
+  TILE_SIZE,
+  TILE_WIDTH,
 } from "../calls/index.ts";
-import { INDEX_LENGTH, ResultWriter, readIndexes, writeRecord } from "./output-records.ts";
-import { TILE_LENGTH, TiledTree } from "./tiled-tree.ts";
+import { countValidRecords, OUTPUT_RECORD_LENGTH } from "../calls/output-record.ts";
+import { LeafHasher } from "./leaf-hashes.ts";
+import { selectItem, viewWords } from "./masked-scan.ts";
+import { locate, NewEntries, writeKey } from "./output-keys.ts";
+import { INDEX_LENGTH, ResultWriter, readIndexes } from "./output-results.ts";
+import { TiledTree } from "./tiled-tree.ts";
 
-const MISSING = new Uint8Array(OUTPUT_VALUE_SIZE);
-
-/** Writes the key of an output (depth 0) or of a tile (its tier plus one). No key is all zeros, which the map reserves. */
-function writeKey(keys: Uint8Array, i: number, depth: number, position: number): void {
-  const at = i * OUTPUT_KEY_SIZE;
-  for (let byte = 0; byte < 4; byte++) keys[at + byte] = position >> (8 * byte);
-  keys[at + 4] = depth + 1;
-}
-
-/** Returns all ones if a little-endian 64-bit index is below `count`, and the index if so. Both are otherwise zero. */
-function locate(bytes: Uint8Array, count: number): { exists: number; index: number } {
-  const low = bytes[0]! | (bytes[1]! << 8) | (bytes[2]! << 16) | ((bytes[3]! & 0x3f) << 24);
-  const high = (bytes[3]! >> 6) | bytes[4]! | bytes[5]! | bytes[6]! | bytes[7]!;
-  const exists = ((high - 1) & (low - count)) >> 31;
-  return { exists, index: low & exists };
-}
+const NO_TILE = new Uint8Array(TILE_SIZE);
 
 /**
  * Every output and its membership proof, in oblivious memory (ADR 0019). A request's execution and the length of its
@@ -41,7 +32,11 @@ function locate(bytes: Uint8Array, count: number): { exists: number; index: numb
 export class OutputStore {
   readonly #capacity: number;
   readonly #tiers: number;
-  readonly #map: ObliviousMap;
+  readonly #pages: ObliviousMap;
+  readonly #tiles: ObliviousMap;
+  /** The page that the next output joins. Its hashes, and its records from that output on, are those of the previous page. */
+  readonly #openPage = new Uint8Array(PAGE_SIZE);
+  readonly #leaves = new LeafHasher();
   readonly #tree: TiledTree;
   #txOutCount = 0;
   #standing = { blockCount: 0n, latestBlockVersion: 0 };
@@ -56,7 +51,9 @@ export class OutputStore {
     }
     this.#capacity = capacity;
     this.#tiers = tiers;
-    this.#map = new ObliviousMap(planOutputMap(capacity));
+    const { pages, tiles } = planOutputMaps(capacity);
+    this.#pages = new ObliviousMap(pages);
+    this.#tiles = new ObliviousMap(tiles);
     this.#tree = new TiledTree(capacity, tiers);
   }
 
@@ -64,45 +61,51 @@ export class OutputStore {
     return this.#txOutCount;
   }
 
-  /** Adds the next outputs, all or none. @throws ShardError `InvalidState`; ObliviousError `Full`, `StashFull`; WireError */
-  add({ firstIndex, txOuts, blockCount, latestBlockVersion }: NewOutputs): void {
+  /** Adds the next outputs, all or none. @throws ShardError `InvalidState`; ObliviousError `Full`, `StashFull` */
+  add({ firstIndex, records, blockCount, latestBlockVersion }: NewOutputs): void {
     if (firstIndex !== this.#txOutCount) {
       throw new ShardError("InvalidState", `expected outputs from ${this.#txOutCount}, got ${firstIndex}`);
     }
-    const count = firstIndex + txOuts.length;
+    const added = countValidRecords(records);
+    const count = firstIndex + added;
     if (count > this.#capacity) {
       throw new ObliviousError(
         "Full",
         `the ledger has ${count} outputs, but --oblivious-outputs is ${this.#capacity}`,
       );
     }
-    // Each tier has at most one more tile than its share of the outputs.
-    const maxEntries = txOuts.length + Math.ceil(txOuts.length / (2 ** TILE_LEVELS - 1)) + this.#tiers;
-    const keys = new Uint8Array(maxEntries * OUTPUT_KEY_SIZE);
-    const values = new Uint8Array(maxEntries * OUTPUT_VALUE_SIZE);
-    let entries = 0;
-    const addEntry = (depth: number, position: number): Uint8Array => {
-      writeKey(keys, entries, depth, position);
-      return values.subarray(entries * OUTPUT_VALUE_SIZE, ++entries * OUTPUT_VALUE_SIZE);
+
+    const maxPages = Math.ceil(added / TILE_WIDTH);
+    const pages = new NewEntries(maxPages, PAGE_SIZE);
+    // Each tier has at most one more tile than its share of the pages.
+    const tiles = new NewEntries(Math.ceil(maxPages / (TILE_WIDTH - 1)) + this.#tiers, TILE_SIZE);
+    let next = firstIndex;
+    const fillPage = (end: number) => {
+      const part = records.subarray(
+        (next - firstIndex) * OUTPUT_RECORD_LENGTH,
+        (end - firstIndex) * OUTPUT_RECORD_LENGTH,
+      );
+      this.#openPage.set(part, TILE_SIZE + (next % TILE_WIDTH) * OUTPUT_RECORD_LENGTH);
+      next = end;
     };
-    const leaves = txOuts.map((bytes, i) => {
-      const txOut = txOutCodec.decode(bytes);
-      writeRecord(addEntry(0, firstIndex + i), txOut);
-      return txOutMerkleLeaf(txOut);
+    this.#tree.append(this.#leaves.hash(records), (tier, position, hashes) => {
+      if (tier > 0) return tiles.add(tier, position, hashes);
+      this.#openPage.set(hashes);
+      fillPage((position + 1) * TILE_WIDTH);
+      pages.add(tier, position, this.#openPage);
     });
-    for (const { tier, position, hashes } of this.#tree.append(leaves))
-      addEntry(tier + 1, position).set(hashes);
-    this.#map.load(
-      keys.subarray(0, entries * OUTPUT_KEY_SIZE),
-      values.subarray(0, entries * OUTPUT_VALUE_SIZE),
-    );
+    fillPage(count);
+
+    pages.loadInto(this.#pages);
+    tiles.loadInto(this.#tiles);
     this.#txOutCount = count;
     this.#standing = { blockCount, latestBlockVersion };
   }
 
   /** @throws ObliviousError `StashFull` */
   finishLoading(): void {
-    this.#map.finishLoading();
+    this.#pages.finishLoading();
+    this.#tiles.finishLoading();
   }
 
   /** Returns the encoded response to an encoded request. @throws ShardError `InvalidQuery`; ObliviousError `StashFull` */
@@ -113,25 +116,33 @@ export class OutputStore {
       return { requested, ...locate(requested, this.#txOutCount) };
     });
     const { tilesPerProof, height } = this.#tree;
-    const lookups = 1 + tilesPerProof;
-    const keys = new Uint8Array(members.length * lookups * OUTPUT_KEY_SIZE);
+    const upperTiers = Math.max(tilesPerProof - 1, 0);
+    const pageKeys = new Uint8Array(members.length * OUTPUT_KEY_SIZE);
+    const tileKeys = new Uint8Array(members.length * upperTiers * OUTPUT_KEY_SIZE);
     for (const [i, { index }] of members.entries()) {
-      for (let depth = 0; depth < lookups; depth++)
-        writeKey(keys, i * lookups + depth, depth, index >> (TILE_LEVELS * depth));
+      writeKey(pageKeys, i, 0, index >> TILE_LEVELS);
+      for (let tier = 1; tier <= upperTiers; tier++)
+        writeKey(tileKeys, i * upperTiers + tier - 1, tier, index >> (TILE_LEVELS * (tier + 1)));
     }
-    const { values } = this.#map.lookUp(keys, MISSING);
+    // The only page that an index can miss is the incomplete one.
+    const pages = this.#pages.lookUp(pageKeys, this.#openPage).values;
+    const tiles = this.#tiles.lookUp(tileKeys, NO_TILE).values;
+
     const writer = new ResultWriter(members.length, this.#txOutCount, height);
+    const record = new Uint8Array(OUTPUT_RECORD_LENGTH);
+    const recordWords = viewWords(record, 0, OUTPUT_RECORD_LENGTH);
     for (const [i, member] of members.entries()) {
-      const read = (depth: number, length: number) => {
-        const start = (i * lookups + depth) * OUTPUT_VALUE_SIZE;
-        return values.subarray(start, start + length);
-      };
-      const tiles = Array.from({ length: tilesPerProof }, (_, tier) => read(tier + 1, TILE_LENGTH));
-      writer.write({
-        ...member,
-        record: read(0, OUTPUT_VALUE_SIZE),
-        hashes: this.#tree.prove(member.index, tiles),
-      });
+      const page = pages.subarray(i * PAGE_SIZE, (i + 1) * PAGE_SIZE);
+      selectItem(
+        recordWords,
+        viewWords(page, TILE_SIZE, PAGE_SIZE - TILE_SIZE),
+        0,
+        member.index & (TILE_WIDTH - 1),
+      );
+      const upper = Array.from({ length: upperTiers }, (_, j) =>
+        tiles.subarray((i * upperTiers + j) * TILE_SIZE),
+      );
+      writer.write({ ...member, record, hashes: this.#tree.prove(member.index, [page, ...upper]) });
     }
     const standing = getOutputsResponseCodec.encode({
       ...this.#standing,

@@ -1,10 +1,10 @@
 /** Tests proofs at production sizes. Hashing millions of leaves is too slow, so the tests supply the upper nodes directly. */
 import { blake2b256, concat } from "@mobilecoin-ts/crypto";
-import { MerkleFrontier, MerkleTree, treeHeight } from "@mobilecoin-ts/ledger";
+import { MerkleTree, treeHeight } from "@mobilecoin-ts/ledger";
 import { MEMBERSHIP_HASH_LENGTH, MEMBERSHIP_NIL_HASH } from "@mobilecoin-ts/transaction";
 import { afterEach, expect, test, vi } from "vitest";
-import { countTiers, MAX_OUTPUT_CAPACITY, TILE_LEVELS } from "../calls/index.ts";
-import { TILE_LENGTH, TiledTree } from "./tiled-tree.ts";
+import { countTiers, MAX_OUTPUT_CAPACITY, TILE_LEVELS, TILE_SIZE } from "../calls/index.ts";
+import { TiledTree } from "./tiled-tree.ts";
 
 /** For each number of tiers, the smallest capacity and the largest, which has the widest rows. */
 const CAPACITIES = [
@@ -17,64 +17,51 @@ afterEach(() => void vi.restoreAllMocks());
 const listBelow = (length: number) => Array.from({ length }, (_, i) => i);
 const labelNode = (level: number, position: number) => blake2b256(`${level}/${position}`);
 
-function createFullTree(capacity: number): TiledTree {
-  vi.spyOn(MerkleFrontier.prototype, "leafCount", "get").mockReturnValue(BigInt(capacity));
-  return new TiledTree(capacity, countTiers(capacity));
-}
-
-/** Runs `create`, and reports every later property read of the byte arrays that it allocated. */
-function watchArrays<T>(create: () => T, onRead: (array: number, key: string) => void): T {
-  let count = 0;
-  const watch = (bytes: Uint8Array, array: number) =>
-    new Proxy(bytes, {
+/** Returns a tree of the full height, and its rows from the lowest level. It reports every read of a row's words. */
+function createFullTree(capacity: number, onRead?: (row: number, key: string) => void) {
+  vi.spyOn(TiledTree.prototype, "height", "get").mockReturnValue(treeHeight(BigInt(capacity)));
+  const rows: Int32Array[] = [];
+  const watch = (words: Int32Array) => {
+    const row = rows.push(words);
+    return new Proxy(words, {
       get(target, key) {
-        onRead(array, String(key));
-        const value: unknown = Reflect.get(target, key);
-        return typeof value === "function" ? value.bind(target) : value;
+        onRead?.(row, String(key));
+        return Reflect.get(target, key);
       },
     });
+  };
   vi.stubGlobal(
-    "Uint8Array",
-    new Proxy(Uint8Array, { construct: (type, args) => watch(Reflect.construct(type, args), count++) }),
+    "Int32Array",
+    new Proxy(Int32Array, { construct: (type, args) => watch(Reflect.construct(type, args)) }),
   );
-  try {
-    return create();
-  } finally {
-    vi.unstubAllGlobals();
-  }
+  const tree = new TiledTree(capacity, countTiers(capacity));
+  vi.unstubAllGlobals();
+  // The first view is the tree's working memory.
+  return { tree, rows: rows.slice(1).map(({ buffer }) => new Uint8Array(buffer)) };
 }
 
 test.each(CAPACITIES)("every proof among %i outputs reads whole rows in the same order (T8)", (capacity) => {
   let reads: string[] = [];
-  const tree = watchArrays(
-    () => createFullTree(capacity),
-    (array, key) => reads.push(`${array}/${key}`),
-  );
-  const tiles = listBelow(tree.tilesPerProof).map(() => new Uint8Array(TILE_LENGTH));
+  const { tree } = createFullTree(capacity, (row, key) => reads.push(`${row}/${key}`));
+  const tiles = listBelow(tree.tilesPerProof).map(() => new Uint8Array(TILE_SIZE));
   const widestRow = capacity >> (TILE_LEVELS * countTiers(capacity));
   const traces = [0, Math.floor(capacity / 3), capacity - 1].map((index) => {
     reads = [];
     tree.prove(index, tiles);
-    expect(reads.length).toBeGreaterThan(widestRow * MEMBERSHIP_HASH_LENGTH);
+    expect(reads.length).toBeGreaterThan((widestRow * MEMBERSHIP_HASH_LENGTH) / Int32Array.BYTES_PER_ELEMENT);
     return reads.join();
   });
   expect(new Set(traces).size).toBe(1);
 });
 
 test.each(CAPACITIES)("a proof among %i outputs has the right node from every tile and row", (capacity) => {
-  const tree = createFullTree(capacity);
+  const { tree, rows } = createFullTree(capacity);
   const tiers = listBelow(countTiers(capacity));
   const rowLevels = listBelow(treeHeight(BigInt(capacity))).slice(tiers.length * TILE_LEVELS);
-  vi.spyOn(MerkleFrontier.prototype, "growingNodes").mockReturnValue(
-    rowLevels.flatMap((level) =>
-      listBelow(Math.ceil(capacity / 2 ** level)).map((i) => ({
-        level,
-        position: BigInt(i),
-        hash: labelNode(level, i),
-      })),
-    ),
-  );
-  tree.append([]);
+  for (const level of rowLevels) {
+    const nodes = listBelow(Math.ceil(capacity / 2 ** level)).map((i) => labelNode(level, i));
+    rows[level]?.set(concat(...nodes));
+  }
   const tiles = tiers.map((tier) => listBelow(8).map((i) => labelNode(tier, i)));
   expect(tree.tilesPerProof).toBe(tiles.length);
 

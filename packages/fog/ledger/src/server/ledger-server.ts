@@ -14,7 +14,7 @@ import { FogLedgerWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import {
   KEY_IMAGE_LENGTH,
   ledgerEnclave,
-  planOutputMap,
+  planOutputMaps,
   SIGNED_CAPACITY_VARIABLE,
   SPEND_LENGTH,
 } from "../calls/index.ts";
@@ -39,7 +39,7 @@ export function planOutputManifest(capacity: number): {
   environment: Record<string, string>;
 } {
   return {
-    memories: listMapMemories(planOutputMap(capacity)),
+    memories: Object.values(planOutputMaps(capacity)).flatMap((map) => listMapMemories(map)),
     environment: { [SIGNED_CAPACITY_VARIABLE]: `${capacity}` },
   };
 }

@@ -8,7 +8,7 @@ import { type Caller, pipeBatches, QueryQueue, queryCost } from "@mobilecoin-ts/
 import { abortable } from "@mobilecoin-ts/runtime";
 import { type Logger, type MetricsRegistry, PeriodicTask, type Sleep, sleep } from "@mobilecoin-ts/service";
 import type { ChainStatus } from "@mobilecoin-ts/service/internal";
-import { countTiers, type NewOutputs } from "../calls/index.ts";
+import { countTiers, type NewOutputs, OUTPUT_RECORD_LENGTH, packOutput } from "../calls/index.ts";
 import type { LedgerEnclave, LedgerMetrics } from "./ledger-server.ts";
 import { checkSignedCapacity } from "./signed-capacity.ts";
 
@@ -30,7 +30,7 @@ type OutputBatch = Omit<NewOutputs, "firstIndex">;
 
 export interface OutputSettings {
   /**
-   * The number of outputs that the enclave can hold in oblivious memory, at about 1 KB each. With it, the host does
+   * The number of outputs that the enclave can hold in oblivious memory, at about 700 bytes each. With it, the host does
    * not learn which outputs a wallet requests. By default, the host looks them up in its ledger.
    */
   readonly obliviousOutputs?: number | undefined;
@@ -207,7 +207,10 @@ export class ObliviousOutputs implements AsyncDisposable {
         for (const txOut of found.txOuts) txOuts.push(txOut);
         start++;
         if (txOuts.length < this.#status.batchSize && i < blocks.length - 1) continue;
-        yield { txOuts, blockCount: start, latestBlockVersion: latestBlock.version };
+        const records = new Uint8Array(txOuts.length * OUTPUT_RECORD_LENGTH);
+        for (const [j, txOut] of txOuts.entries())
+          packOutput(txOut, txOut.length, records, j * OUTPUT_RECORD_LENGTH);
+        yield { records, blockCount: start, latestBlockVersion: latestBlock.version };
         txOuts = [];
       }
     }
@@ -216,8 +219,9 @@ export class ObliviousOutputs implements AsyncDisposable {
   async #add(outputs: OutputBatch): Promise<void> {
     await this.#options.enclave.addOutputs({ ...outputs, firstIndex: this.#txOutCount });
     this.#blockCount = outputs.blockCount;
-    this.#txOutCount += outputs.txOuts.length;
-    this.#status.added(outputs.txOuts.length);
+    const count = outputs.records.length / OUTPUT_RECORD_LENGTH;
+    this.#txOutCount += count;
+    this.#status.added(count);
     this.#status.reached(outputs.blockCount);
   }
 

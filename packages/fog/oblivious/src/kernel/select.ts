@@ -59,6 +59,47 @@ function exchangeVector(a: usize, b: usize, mask: v128, offset: usize): void {
   v128.store(b + offset, v128.xor(y, difference));
 }
 
+/**
+ * Swaps `a` with `c` and `b` with `d`, and then `a` with `b` and `c` with `d`, each if its mask is set. It reads and writes each
+ * byte once. The length must be a multiple of 16.
+ */
+// @ts-ignore: decorator
+@inline
+export function exchangeFour(
+  a: usize,
+  b: usize,
+  c: usize,
+  d: usize,
+  length: u32,
+  maskAC: i32,
+  maskBD: i32,
+  maskAB: i32,
+  maskCD: i32,
+): void {
+  const ac = i32x4.splat(maskAC);
+  const bd = i32x4.splat(maskBD);
+  const ab = i32x4.splat(maskAB);
+  const cd = i32x4.splat(maskCD);
+  for (let i: u32 = 0; i < length; i += 16) {
+    let w = v128.load(a + i);
+    let x = v128.load(b + i);
+    let y = v128.load(c + i);
+    let z = v128.load(d + i);
+    let difference = v128.and(v128.xor(w, y), ac);
+    w = v128.xor(w, difference);
+    y = v128.xor(y, difference);
+    difference = v128.and(v128.xor(x, z), bd);
+    x = v128.xor(x, difference);
+    z = v128.xor(z, difference);
+    difference = v128.and(v128.xor(w, x), ab);
+    v128.store(a + i, v128.xor(w, difference));
+    v128.store(b + i, v128.xor(x, difference));
+    difference = v128.and(v128.xor(y, z), cd);
+    v128.store(c + i, v128.xor(y, difference));
+    v128.store(d + i, v128.xor(z, difference));
+  }
+}
+
 /** Returns a mask that is set if a byte string is all zeros. */
 export function isZero(a: usize, length: u32): i32 {
   let bits: u64 = 0;

@@ -60,13 +60,13 @@ test("spare memory makes room for twice the contents, within half of the memory"
   expect(plan(10e6, 128e9).allocation).toEqual({ ingest: 2e6, view: 10_027_008, ledger: 20_054_016 });
   expect(plan(10e6, 256e9, { view: 12e6 }).allocation.view).toBe(24_051_712);
   expect(plan(20e6, 1e12).allocation.ledger).toBe(36e6);
-  expect(plan(10e6, 64e9).memory).toMatch(/^3(1\.\d|2\.0) GB/);
+  expect(plan(10e6, 48e9).memory).toMatch(/^2(3\.\d|4\.0) GB/);
   expect(plan(10e6, 24e9).allocation).toEqual(plan(10e6, 16e9).allocation);
   expect(plan(2e6, 128e9, { recentOutputs: 3e6 }).allocation.ledger).toBe(5_046_272);
 });
 
 test("the headroom shrinks before a part is rejected, and ingest still fits then", () => {
-  const { allocation } = plan(10e6, 14e9);
+  const { allocation } = plan(10e6, 12e9);
   expect(allocation.ledger).toBeGreaterThan(10e6);
   expect(allocation.ledger).toBeLessThan(11e6);
   expect(plan(10e6, 8e9).shortage).toMatch(/ledger does not fit.* has 8.0 GB/);

@@ -68,9 +68,12 @@ export const txOutDigestible: Digestible<TxOut> = d.struct<TxOut>("TxOut", [
   ["e_memo", d.option(d.newtype("EncryptedMemo", d.bytesOf(ENCRYPTED_MEMO_LENGTH)))],
 ]);
 
+export const TX_OUT_CONTEXT = "mobilecoin-txout";
+export const LEAF_TAG = "mc_tx_out_merkle_leaf";
+
 /** Returns the 32-byte hash of an output. */
 export function txOutHash(txOut: TxOut): Uint8Array {
-  return digest32("mobilecoin-txout", txOutDigestible, txOut);
+  return digest32(TX_OUT_CONTEXT, txOutDigestible, txOut);
 }
 
 /** Returns the 32-byte leaf hash of an output in the ledger's Merkle tree. */
@@ -80,7 +83,7 @@ export function txOutMerkleLeaf(txOut: TxOut): Uint8Array {
 
 /** Returns the Merkle leaf hash for an output whose `txOutHash` is already known. */
 export function merkleLeafOfHash(hash: Uint8Array): Uint8Array {
-  return blake2b256("mc_tx_out_merkle_leaf", hash);
+  return blake2b256(LEAF_TAG, hash);
 }
 
 /** Returns whether two outputs are byte-for-byte equal, including the masked amount version. */

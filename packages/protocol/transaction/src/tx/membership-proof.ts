@@ -12,7 +12,7 @@ export const MEMBERSHIP_HASH_LENGTH = 32;
 /** The hash of an empty subtree of any size (03 section 2.7). */
 export const MEMBERSHIP_NIL_HASH: Uint8Array = blake2b256("mc_tx_out_merkle_nil");
 
-const NODE_TAG = "mc_tx_out_merkle_node";
+export const NODE_TAG = "mc_tx_out_merkle_node";
 
 /** Returns the hash of an inner node from the 32-byte hashes of its two children. */
 export function membershipNodeHash(left: Uint8Array, right: Uint8Array): Uint8Array {

@@ -2,9 +2,9 @@ import { blake2b256, concat, u64le } from "@mobilecoin-ts/crypto";
 import { getOutputsResponseCodec, OUTPUT_CODES } from "@mobilecoin-ts/fog";
 import { type MerkleNodes, proofOfMembership, treeHeight } from "@mobilecoin-ts/ledger";
 import { expect, test } from "vitest";
-import { MAX_OUTPUT_CAPACITY, OUTPUT_VALUE_SIZE } from "../calls/index.ts";
-import { sampleTxOut } from "../testing/sample-tx-outs.ts";
-import { ResultWriter, writeRecord } from "./output-records.ts";
+import { MAX_OUTPUT_CAPACITY } from "../calls/index.ts";
+import { packTxOuts, sampleTxOut } from "../testing/sample-tx-outs.ts";
+import { ResultWriter } from "./output-results.ts";
 
 const nodes: MerkleNodes = { get: (level, position) => blake2b256(`${level}/${position}`), set() {} };
 
@@ -19,8 +19,7 @@ test("encodes proofs at every tree height and varint length, up to the largest c
     }));
     const writer = new ResultWriter(expected.length, count, treeHeight(BigInt(count)));
     for (const { index, output, proof } of expected) {
-      const record = new Uint8Array(OUTPUT_VALUE_SIZE);
-      writeRecord(record, output);
+      const record = packTxOuts([output]);
       const hashes = concat(...proof.elements.map(({ hash }) => hash));
       writer.write({ requested: u64le(index), exists: -1, index: Number(index), record, hashes });
     }

@@ -2,11 +2,25 @@
  * Encodes outputs and their proofs so that every result has the same length and layout. Numbers are fixed-width varints,
  * and an absent field is replaced by an unknown one of equal length, which every protobuf parser skips.
  */
-import { concat, u64le } from "@mobilecoin-ts/crypto";
+import { concat } from "@mobilecoin-ts/crypto";
 import { MAX_REQUESTED_OUTPUTS, OUTPUT_CODES } from "@mobilecoin-ts/fog";
 import { ShardError } from "@mobilecoin-ts/fog-shards/trusted";
-import { ENCRYPTED_MEMO_LENGTH, MEMBERSHIP_HASH_LENGTH, type TxOut } from "@mobilecoin-ts/transaction";
+import { MEMBERSHIP_HASH_LENGTH } from "@mobilecoin-ts/transaction";
 import { f, message, WireError } from "@mobilecoin-ts/wire";
+import {
+  COMMITMENT,
+  FOG_HINT,
+  HAS_AMOUNT_V2,
+  HAS_MEMO,
+  HAS_TOKEN_ID,
+  LAYOUT_AT,
+  MEMO,
+  PUBLIC_KEY,
+  TARGET_KEY,
+  TOKEN_ID,
+  VALUE,
+  viewField,
+} from "../calls/output-record.ts";
 
 // The protobuf wire types.
 const FIXED_64 = 1;
@@ -14,11 +28,8 @@ const DELIMITED = 2;
 const FIXED_32 = 5;
 
 export const INDEX_LENGTH = 8;
-const RECORD_LENGTH = 287;
+const OUTPUT_LENGTH = 287;
 const AMOUNT_LENGTH = 55;
-const TOKEN_ID_LENGTH = 8;
-const NO_TOKEN_ID = new Uint8Array(TOKEN_ID_LENGTH);
-const NO_MEMO = new Uint8Array(ENCRYPTED_MEMO_LENGTH);
 
 /** Returns the tag of a length-delimited field. */
 const tagOf = (field: number): number => (field << 3) | DELIMITED;
@@ -72,30 +83,26 @@ class Cursor {
   }
 }
 
-/** Writes an output's padded encoding into zeroed memory. The output is public here. @throws ShardError `InvalidState` */
-export function writeRecord(
-  target: Uint8Array,
-  { maskedAmount, targetKey, publicKey, eFogHint, eMemo }: TxOut,
-): void {
-  const tokenIdLength = maskedAmount?.maskedTokenId.length;
-  if (maskedAmount === undefined || (tokenIdLength !== 0 && tokenIdLength !== TOKEN_ID_LENGTH)) {
-    throw new ShardError(
-      "InvalidState",
-      "an output has no amount or a malformed token id, so the ledger is invalid",
-    );
-  }
-  const cursor = new Cursor(target);
-  cursor.open(maskedAmount.version === 1 ? 1 : 6, AMOUNT_LENGTH);
-  cursor.wrap(1, maskedAmount.commitment);
+/** Returns `set` if a one-bit flag is set in `flags`, and `clear` otherwise, without a branch. */
+function chooseByFlag(flags: number, flag: number, set: number, clear: number): number {
+  const mask = ~(((flags & flag) - 1) >> 31);
+  return (set & mask) | (clear & ~mask);
+}
+
+/** Writes a record as a `TxOut` message of `OUTPUT_LENGTH` bytes. Its layout is secret, and selects only tags. */
+function writeOutput(cursor: Cursor, record: Uint8Array): void {
+  const layout = record[LAYOUT_AT]!;
+  cursor.open(chooseByFlag(layout, HAS_AMOUNT_V2, 6, 1), AMOUNT_LENGTH);
+  cursor.wrap(1, viewField(record, COMMITMENT));
   cursor.byte((2 << 3) | FIXED_64);
-  cursor.copy(u64le(maskedAmount.maskedValue));
-  cursor.open(tokenIdLength === 0 ? UNKNOWN : 3, TOKEN_ID_LENGTH);
-  cursor.copy(tokenIdLength === 0 ? NO_TOKEN_ID : maskedAmount.maskedTokenId);
-  cursor.wrap(2, targetKey);
-  cursor.wrap(3, publicKey);
-  cursor.wrap(4, eFogHint);
+  cursor.copy(viewField(record, VALUE));
+  cursor.open(chooseByFlag(layout, HAS_TOKEN_ID, 3, UNKNOWN), TOKEN_ID.length);
+  cursor.copy(viewField(record, TOKEN_ID));
+  cursor.wrap(2, viewField(record, TARGET_KEY));
+  cursor.wrap(3, viewField(record, PUBLIC_KEY));
+  cursor.wrap(4, viewField(record, FOG_HINT));
   // The Swift SDK rejects an empty memo.
-  cursor.wrap(eMemo === undefined ? UNKNOWN : 5, eMemo ?? NO_MEMO);
+  cursor.wrap(chooseByFlag(layout, HAS_MEMO, 5, UNKNOWN), viewField(record, MEMO));
 }
 
 const packedIndexes = f.repeatedBytesViews(1);
@@ -167,7 +174,7 @@ export class ResultWriter {
     this.#highestIndex = Math.max(txOutCount - 1, 0);
     this.#height = height;
     this.#proofLength = 2 * NUMBER_LENGTH + (height + 1) * (2 + ELEMENT_LENGTH);
-    this.#resultLength = 1 + INDEX_LENGTH + 5 + 3 + RECORD_LENGTH + 3 + this.#proofLength;
+    this.#resultLength = 1 + INDEX_LENGTH + 5 + 3 + OUTPUT_LENGTH + 3 + this.#proofLength;
     this.bytes = new Uint8Array(resultCount * (3 + this.#resultLength));
     this.#cursor = new Cursor(this.bytes);
   }
@@ -180,8 +187,8 @@ export class ResultWriter {
     this.#cursor.byte((2 << 3) | FIXED_32);
     this.#cursor.byte(choose(OUTPUT_CODES.exists, OUTPUT_CODES.doesNotExist));
     this.#cursor.at += 3;
-    this.#cursor.openLong(choose(3, UNKNOWN), RECORD_LENGTH);
-    this.#cursor.copy(record.subarray(0, RECORD_LENGTH));
+    this.#cursor.openLong(choose(3, UNKNOWN), OUTPUT_LENGTH);
+    writeOutput(this.#cursor, record);
     this.#cursor.openLong(choose(4, UNKNOWN), this.#proofLength);
     this.#cursor.number(1, index);
     this.#cursor.number(2, this.#highestIndex);
