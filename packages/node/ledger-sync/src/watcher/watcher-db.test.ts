@@ -29,7 +29,7 @@ test("a range read returns the time of `blockTimestamp` or 0, whichever bit of a
 
   await using watcher = new WatcherDb(directory.path);
   const times = [...watcher.readUsualTimes(1, rows.length + 1)];
-  expect(times[0]).toBe(1_600_000_000);
+  expect([times[0], times.length]).toEqual([1_600_000_000, rows.length]);
   expect(times).toEqual(
     times.map((time, i) => time && Number(watcher.blockTimestamp(BigInt(i + 1)).timestamp)),
   );
