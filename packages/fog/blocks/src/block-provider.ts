@@ -1,4 +1,5 @@
 import type { Block } from "@mobilecoin-ts/ledger";
+import type { TxOutFormat } from "@mobilecoin-ts/ledger-store/internal";
 import type { BlockIndex, TxOut, TxOutMembershipProof } from "@mobilecoin-ts/transaction";
 import type { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 
@@ -50,9 +51,12 @@ export interface KeyImageRange {
   readonly latestBlock: Block;
 }
 
-export interface ProvidedTxOuts {
-  /** The blocks in request order, with undefined for each block that the ledger does not have. */
-  readonly blocks: readonly (Pick<ProvidedBlock, "txOuts"> | undefined)[];
+/** @internal The outputs of consecutive whole blocks. */
+export interface TxOutRange {
+  /** One record per output, in the requested format. */
+  readonly records: Uint8Array;
+  /** The index after the last block. */
+  readonly endBlock: bigint;
   /** The latest block, read before the requested blocks. */
   readonly latestBlock: Block;
 }
@@ -96,8 +100,8 @@ export interface BlockProvider extends AsyncDisposable {
   keyImages?(indices: readonly bigint[]): Promise<ProvidedKeyImages>;
   /** @internal Implements `readKeyImageRange` without an object per block. */
   keyImageRange?(start: bigint, count: number): Promise<KeyImageRange>;
-  /** @internal Returns only the outputs of blocks. Implement it if that is faster than `blocks`. */
-  txOuts?(indices: readonly bigint[]): Promise<ProvidedTxOuts>;
+  /** @internal Returns the outputs of at most `targetCount` blocks from `start`, and stops once it has `targetCount` outputs. */
+  txOutRange?(start: bigint, targetCount: number, format: TxOutFormat): Promise<TxOutRange>;
   timestamp(blockIndex: BlockIndex): Promise<BlockTimestamp>;
   /** Returns outputs by global index, with proofs that share one root. Unknown indices yield undefined. */
   provenTxOuts(indices: readonly bigint[]): Promise<readonly (ProvenTxOut | undefined)[]>;

@@ -1,5 +1,6 @@
 import { type Block, LedgerError } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import type { TxOutFormat } from "@mobilecoin-ts/ledger-store/internal";
 import { observeLedger, WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import type { MetricsRegistry } from "@mobilecoin-ts/service";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
@@ -12,9 +13,9 @@ import type {
   ProvenTxOut,
   ProvidedBlocks,
   ProvidedKeyImages,
-  ProvidedTxOuts,
   TxOutLocation,
   TxOutLocations,
+  TxOutRange,
 } from "./block-provider.ts";
 import { BlockProviderError } from "./error.ts";
 import {
@@ -124,8 +125,14 @@ class LedgerBlocks implements BlockProvider {
     });
   }
 
-  async txOuts(indices: readonly bigint[]): Promise<ProvidedTxOuts> {
-    return this.#readEach(indices, (index) => ({ txOuts: this.#ledger.encodedTxOutsOfBlock(index) }));
+  async txOutRange(start: bigint, targetCount: number, format: TxOutFormat): Promise<TxOutRange> {
+    return reading(() => {
+      const latestBlock = this.#ledger.latestBlock();
+      const first = Number(start);
+      const end = first + targetCount;
+      const { records, endBlock } = this.#ledger.ranges.readTxOuts(first, end, targetCount, format);
+      return { records, endBlock: BigInt(endBlock), latestBlock };
+    });
   }
 
   #readEach<Parts>(indices: readonly bigint[], read: (index: bigint) => Parts) {

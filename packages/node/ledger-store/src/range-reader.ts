@@ -28,7 +28,7 @@ export interface PackedTxOuts {
 }
 
 /** The initial space per block. Most blocks spend one or two key images. */
-const EXPECTED_BYTES_PER_BLOCK = 3 * KEY_IMAGE_LENGTH;
+const EXPECTED_BYTES_PER_BLOCK = 4 * KEY_IMAGE_LENGTH;
 
 /**
  * Reads ranges of blocks into packed buffers, for servers that load the whole ledger. A range [`start`, `end`) is cut off at

@@ -82,11 +82,11 @@ test("a router loads the outputs of a new block before it advertises them", asyn
   expect((await wallet.checkKeyImages()).txOutCount).toBe(15n);
 });
 
-test("a long load reads about 512 outputs at a time", async () => {
+test("a loaded map receives later blocks in small batches", async () => {
   await using site = await createSite();
   const { provider, metrics } = await site.start("combined server", 1000);
-  const reads = vi.spyOn(provider, "txOuts");
+  const reads = vi.spyOn(provider, "txOutRange");
   site.ledger.grow(180);
   await expect.poll(() => metrics.text()).toContain('fog_ledger_gauge{op="output_map_entries"} 552');
-  expect(reads.mock.calls.map(([indices]) => indices.length)).toEqual([171, 9]);
+  expect(reads.mock.calls.map(([start]) => start).slice(0, 3)).toEqual([4n, 10n, 16n]);
 });

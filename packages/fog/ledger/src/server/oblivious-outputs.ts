@@ -1,5 +1,6 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import type { AttestedMessage } from "@mobilecoin-ts/attestation";
+import { releaseBytes } from "@mobilecoin-ts/crypto";
 import type { EnclaveSite } from "@mobilecoin-ts/enclave";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import { BLOCK_POLL_INTERVAL_MS } from "@mobilecoin-ts/fog-blocks/internal";
@@ -8,25 +9,17 @@ import { type Caller, pipeBatches, QueryQueue, queryCost } from "@mobilecoin-ts/
 import { abortable } from "@mobilecoin-ts/runtime";
 import { type Logger, type MetricsRegistry, PeriodicTask, type Sleep, sleep } from "@mobilecoin-ts/service";
 import type { ChainStatus } from "@mobilecoin-ts/service/internal";
-import { countTiers, type NewOutputs, OUTPUT_RECORD_LENGTH, packOutput } from "../calls/index.ts";
+import { countTiers, OUTPUT_RECORD_LENGTH } from "../calls/index.ts";
 import type { LedgerEnclave, LedgerMetrics } from "./ledger-server.ts";
+import { type OutputBatch, OutputReader } from "./output-reader.ts";
 import { checkSignedCapacity } from "./signed-capacity.ts";
 
-/** The maximum number of blocks per read. */
-const MAX_READ_SIZE = 1000;
-/**
- * The number of outputs that a read aims for. Their call fits in a socket's buffer, so the enclave works on it during the next
- * read. The rest of a larger call would wait for that read, which blocks the event loop.
- */
-const OUTPUTS_PER_READ = 512;
 /** The number of missing blocks beyond which the outputs are too old to build rings from. */
 const MAX_LAG = 100n;
 /** How long a request waits for the latest blocks before it is answered from the loaded ones. */
 const CATCH_UP_TIMEOUT_MS = 1_000;
 const ERROR_PAUSE_MS = 250;
 const BYTES_PER_INDEX = 8;
-
-type OutputBatch = Omit<NewOutputs, "firstIndex">;
 
 export interface OutputSettings {
   /**
@@ -54,6 +47,7 @@ export interface ObliviousOutputsOptions extends OutputSettings {
 export class ObliviousOutputs implements AsyncDisposable {
   readonly #options: ObliviousOutputsOptions;
   readonly #status: StoreStatus;
+  readonly #reader: OutputReader;
   readonly #queue: QueryQueue;
   readonly #lookupsPerIndex: number;
   readonly #closing = new AbortController();
@@ -64,7 +58,6 @@ export class ObliviousOutputs implements AsyncDisposable {
   #txOutCount = 0;
   /** The ledger's height at the latest read. */
   #sourceBlocks = 0n;
-  #readSize = MAX_READ_SIZE;
 
   private constructor(options: ObliviousOutputsOptions, capacity: number) {
     const {
@@ -85,6 +78,7 @@ export class ObliviousOutputs implements AsyncDisposable {
       log,
       onFatal,
     });
+    this.#reader = new OutputReader(options.provider);
     this.#queue = new QueryQueue({ service: "fog_ledger", metrics: registry });
     this.#lookupsPerIndex = 1 + countTiers(capacity);
     this.#polling = new PeriodicTask(() => this.#load(), {
@@ -190,28 +184,11 @@ export class ObliviousOutputs implements AsyncDisposable {
 
   /** Yields the outputs of whole blocks, up to the ledger's height at the latest read. */
   async *#readAvailable(): AsyncGenerator<OutputBatch> {
-    const { provider } = this.#options;
     for (let start = this.#blockCount; start < this.#sourceBlocks; ) {
       this.#closing.signal.throwIfAborted();
-      const size = Math.min(this.#readSize, Number(this.#sourceBlocks - start));
-      // If the read fails, the next one is smaller, in case the response was too large.
-      this.#readSize = Math.ceil(size / 4);
-      const indices = Array.from({ length: size }, (_, i) => start + BigInt(i));
-      const { blocks, latestBlock } = await (provider.txOuts?.(indices) ?? provider.blocks(indices));
-      const outputCount = blocks.reduce((sum, found) => sum + (found?.txOuts.length ?? 0), 0);
-      this.#readSize = Math.min(MAX_READ_SIZE, Math.ceil((size * OUTPUTS_PER_READ) / outputCount));
-
-      let txOuts: Uint8Array[] = [];
-      for (const [i, found] of blocks.entries()) {
-        if (found === undefined) throw new RangeError("the ledger lacks a block below its height");
-        for (const txOut of found.txOuts) txOuts.push(txOut);
-        start++;
-        if (txOuts.length < this.#status.batchSize && i < blocks.length - 1) continue;
-        const records = new Uint8Array(txOuts.length * OUTPUT_RECORD_LENGTH);
-        for (const [j, txOut] of txOuts.entries())
-          packOutput(txOut, txOut.length, records, j * OUTPUT_RECORD_LENGTH);
-        yield { records, blockCount: start, latestBlockVersion: latestBlock.version };
-        txOuts = [];
+      for (const batch of await this.#reader.read(start, this.#sourceBlocks, this.#status.batchSize)) {
+        start = batch.blockCount;
+        yield batch;
       }
     }
   }
@@ -223,6 +200,7 @@ export class ObliviousOutputs implements AsyncDisposable {
     this.#txOutCount += count;
     this.#status.added(count);
     this.#status.reached(outputs.blockCount);
+    releaseBytes(outputs.records);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
