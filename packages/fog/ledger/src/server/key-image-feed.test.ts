@@ -133,6 +133,25 @@ test("uses large batches until it has caught up, and small ones afterwards", asy
   await eventually(() => expect(calls.slice(4)).toEqual(["2500-2501", "2501-2509", "2509-2512"]));
 });
 
+test("key images keep their blocks and times across reads, waits and batches", async () => {
+  await using ledger = new TestLedger(1);
+  const state = { blockCount: 1100n, timestampCount: 1050n };
+  const { added, running } = feed(await syntheticBlocks(ledger, state), 3n);
+  await eventually(() => expect(running.chainStatus.waitingFor).toBe("watcher"));
+  state.timestampCount = 1100n;
+  await eventually(() => expect(running.nextBlock).toBe(1100n));
+
+  const keyImages = [new Uint8Array(32), new Uint8Array(32)];
+  expect(added.map(({ startBlock }) => startBlock)).toEqual(
+    expect.arrayContaining([3n, 1003n, 1011n, 1050n]),
+  );
+  for (const batch of added) {
+    const length = Number(batch.endBlock - batch.startBlock);
+    const indices = Array.from({ length }, (_, i) => batch.startBlock + BigInt(i));
+    expect(batch).toMatchObject(packSpends(indices.map((index) => ({ index, timestamp: index, keyImages }))));
+  }
+});
+
 test("reads the next blocks before the enclave has added the previous ones", async () => {
   await using ledger = new TestLedger(1);
   const provider = await syntheticBlocks(ledger, { blockCount: 2500n });
