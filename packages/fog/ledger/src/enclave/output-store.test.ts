@@ -1,8 +1,10 @@
+import { concat } from "@mobilecoin-ts/crypto";
 import { getOutputsRequestCodec, getOutputsResponseCodec, OUTPUT_CODES } from "@mobilecoin-ts/fog";
 import { MerkleTree } from "@mobilecoin-ts/ledger";
 import { membershipProofCodec, txOutCodec, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { MAX_OUTPUT_CAPACITY } from "../calls/index.ts";
 import { LAYOUT_AT, OUTPUT_RECORD_LENGTH } from "../calls/output-record.ts";
 import { randomTxOuts } from "../testing/random-tx-outs.ts";
 import { packTxOuts, sampleTxOut } from "../testing/sample-tx-outs.ts";
@@ -119,6 +121,19 @@ test("accepts unpacked indexes, and rejects malformed or too many", () => {
   ]) {
     expect(() => store.answer(bytes)).toThrow("invalid request");
   }
+});
+
+test("stores every tile of a call that completes many", () => {
+  const store = new OutputStore(5000, 2);
+  const txOut = sampleTxOut(3);
+  const records = concat(...Array<Uint8Array>(4999).fill(packTxOuts([txOut])));
+  store.add({ firstIndex: 0, records, blockCount: 7n, latestBlockVersion: 3 });
+  const tree = MerkleTree.of(Array<Uint8Array>(4999).fill(txOutMerkleLeaf(txOut)));
+  expect(request(store, 4990n).results).toMatchObject([{ output: txOut, proof: tree.proof(4990n) }]);
+});
+
+test.each([0, MAX_OUTPUT_CAPACITY + 1])("rejects a capacity of %i", (capacity) => {
+  expect(() => new OutputStore(capacity)).toThrow(`expected a capacity of 1 to ${MAX_OUTPUT_CAPACITY}`);
 });
 
 test("adds nothing from a call with a malformed record", () => {
