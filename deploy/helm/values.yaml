@@ -96,7 +96,7 @@ fog:
   # With two or more `storeReplicas` for each range, restarting a store is not an outage. Before you change this value in an
   # existing installation, see docs/operators/kubernetes-upgrades.md.
   view: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1 }
-  # With `obliviousOutputs`, each ledger router holds up to that many outputs in its enclave, at about 1 KB each, so that its
+  # With `obliviousOutputs`, each ledger router holds up to that many outputs in its enclave, at about 700 bytes each, so that its
   # machine does not learn ring members (--oblivious-outputs). On SGX, sign the enclave with the same value. 0 turns it off.
   ledger: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1, obliviousOutputs: 0 }
   report: { replicas: 2 }

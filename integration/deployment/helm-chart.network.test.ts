@@ -143,7 +143,7 @@ test("oblivious outputs are off by default, and only the ledger routers hold the
   const { server } = render({});
   expect(server("StatefulSet/fog-ledger")).toMatchObject({
     MC_OBLIVIOUS_OUTPUTS: "12582912",
-    memory: "14Gi",
+    memory: "10Gi",
   });
   for (const workload of ["Deployment/fog-view", "StatefulSet/key-image-store-0"])
     expect(server(workload)).not.toHaveProperty("MC_OBLIVIOUS_OUTPUTS");
@@ -158,7 +158,7 @@ test("on SGX, the ledger enclave must have room for both of its maps", () => {
       sgx: { enclaveGiB: { "fog-ledger": size } },
       fog: { ledger: { obliviousOutputs: 5_000_000 } },
     });
-  expect(() => renderOnSgx(8)).toThrow("at least 10 GiB, but sgx.enclaveGiB.fog-ledger is 8");
+  expect(() => renderOnSgx(8)).toThrow("at least 9 GiB, but sgx.enclaveGiB.fog-ledger is 8");
   expect(renderOnSgx(16).server("StatefulSet/fog-ledger")).toMatchObject({ memory: "17Gi" });
 });
 

@@ -4,7 +4,7 @@ image: registry.example.com/mobilecoin-ts:0.11.0-sgx
 enclaves: sgx
 sgx:
   # The size that results from `mobilecoin enclave manifest --program fog-ledger --oblivious-outputs 12582912`.
-  enclaveGiB: { fog-ledger: 32 }
+  enclaveGiB: { fog-ledger: 16 }
 fog:
   shards: [0-4000000, 4000000-]
   view:

@@ -1805,10 +1805,10 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 33Gi
+              memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
-              memory: 33Gi
+              memory: 17Gi
               sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
@@ -2160,10 +2160,10 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 33Gi
+              memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
-              memory: 33Gi
+              memory: 17Gi
               sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false
@@ -2522,10 +2522,10 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 33Gi
+              memory: 17Gi
               sgx.intel.com/epc: 512Ki
             limits:
-              memory: 33Gi
+              memory: 17Gi
               sgx.intel.com/epc: 512Ki
           securityContext:
             allowPrivilegeEscalation: false

@@ -1746,9 +1746,9 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 14Gi
+              memory: 10Gi
             limits:
-              memory: 14Gi
+              memory: 10Gi
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -46,7 +46,7 @@ export function storeSettings(options: MapOptions): StoreSettings {
 export function obliviousOutputsOption(): Option {
   return new Option(
     "--oblivious-outputs <n>",
-    "hold up to this many outputs in the enclave, at about 1 KB each, which on SGX hides ring members from this machine (default: look them up in the ledger)",
+    "hold up to this many outputs in the enclave, at about 700 bytes each, which on SGX hides ring members from this machine (default: look them up in the ledger)",
   )
     .env("MC_OBLIVIOUS_OUTPUTS")
     .argParser(parseWholeNumber(1, MAX_OUTPUT_CAPACITY));

@@ -20,8 +20,7 @@ StatefulSet, which replaces one pod at a time and waits until it is ready. Route
   {{- $tableBytes = addf (mulf $tableBytes 1.06) (mul .values.partitions 67108864) }}
 {{- end }}
 {{- $outputs := .values.obliviousOutputs | default 0 | int64 }}
-{{- /* A larger map is split into more stripes, each of which adds to an entry's size. */}}
-{{- $outputBytes := mul $outputs (le $outputs 14000000 | ternary 950 (le $outputs 32000000 | ternary 1300 1800)) }}
+{{- $outputBytes := mul $outputs 680 }}
 {{- if and $outputs (eq $.Values.enclaves "sgx") }}
   {{- /* Routers and stores share one manifest, which has room for both maps and 3 GiB for the runtime. */}}
   {{- $needed := divf (addf $tableBytes $outputBytes) 1073741824 | ceil | int | add 3 }}
