@@ -19,9 +19,9 @@ import {
 import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { type ShardedService, ShardProgram } from "@mobilecoin-ts/fog-shards/trusted";
 import type { PartitionThreads } from "@mobilecoin-ts/oblivious";
-import { packSpends } from "../../packages/fog/ledger/src/calls/index.ts";
 import { KeyImageService } from "../../packages/fog/ledger/src/enclave/key-image-service.ts";
 import { OutputStore } from "../../packages/fog/ledger/src/enclave/output-store.ts";
+import { packSpends } from "../../packages/fog/ledger/src/testing/pack-spends.ts";
 import { packTxOuts, sampleTxOut } from "../../packages/fog/ledger/src/testing/sample-tx-outs.ts";
 import { BATCH } from "../../packages/fog/oblivious/src/kernel.ts";
 import { createThreads, scrambled } from "../../packages/fog/oblivious/src/testing/fixtures.ts";

@@ -13,4 +13,4 @@ export {
   TILE_WIDTH,
 } from "./output-map.ts";
 export { OUTPUT_RECORD_LENGTH, packOutput } from "./output-record.ts";
-export { KEY_IMAGE_LENGTH, MAX_KEY_IMAGES, packSpends, SPEND_LENGTH, type SpentBlock } from "./spends.ts";
+export { KEY_IMAGE_LENGTH, MAX_KEY_IMAGES, SPEND_LENGTH } from "./spends.ts";

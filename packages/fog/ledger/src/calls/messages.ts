@@ -15,7 +15,7 @@ export interface SpentBlocks {
   readonly endBlock: bigint;
   /** The concatenated key images, 32 bytes each. */
   readonly keyImages: Uint8Array;
-  /** The concatenated block index and timestamp of each key image, in the format that `packSpends` produces. */
+  /** The concatenated block index and timestamp of each key image, as little-endian 64-bit integers. */
   readonly spends: Uint8Array;
   /** The number of TxOuts in the entire ledger. */
   readonly txOutCount: bigint;

@@ -3,8 +3,9 @@ import { quotingAt, ReportCache, startOptionsAt } from "@mobilecoin-ts/enclave";
 import { checkKeyImagesRequestCodec, checkKeyImagesResponseCodec, KEY_IMAGE_CODES } from "@mobilecoin-ts/fog";
 import { ALL_BLOCKS } from "@mobilecoin-ts/fog-shards";
 import { expect, test } from "vitest";
-import { KEY_IMAGE_LENGTH, packSpends } from "../calls/index.ts";
+import { KEY_IMAGE_LENGTH } from "../calls/index.ts";
 import { ledgerProgram } from "../server/ledger-server.ts";
+import { packSpends } from "../testing/pack-spends.ts";
 import { TEST_AUTHORITY, testSite } from "../testing/test-site.ts";
 
 const [ROUTER, STORE] = ["router.test:443", "store.test:443"];

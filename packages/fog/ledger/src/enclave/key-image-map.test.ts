@@ -1,7 +1,7 @@
 import { concat, u64le } from "@mobilecoin-ts/crypto";
 import { KEY_IMAGE_CODES, NO_TIMESTAMP } from "@mobilecoin-ts/fog";
 import { expect, test } from "vitest";
-import { packSpends } from "../calls/index.ts";
+import { packSpends } from "../testing/pack-spends.ts";
 import { KeyImageMap } from "./key-image-map.ts";
 
 const keyImage = (fill: number): Uint8Array => new Uint8Array(32).fill(fill);

@@ -1,7 +1,7 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { packSpends, type SpentBlock } from "../calls/index.ts";
+import { packSpends, type SpentBlock } from "../testing/pack-spends.ts";
 import { SpendBatcher } from "./spend-batcher.ts";
 
 const anyBlock = fc.record({

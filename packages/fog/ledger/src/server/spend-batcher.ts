@@ -3,7 +3,7 @@ import { KEY_IMAGE_LENGTH, SPEND_LENGTH, type SpentBlocks } from "../calls/index
 
 type PackedKeyImages = Pick<KeyImageRange, "keyImages" | "ends">;
 
-/** Divides a range into batches of whole blocks, in the format of `packSpends`. Batches share the range's memory. */
+/** Divides a range into batches of whole blocks for `addBlocks`. Batches share the range's memory. */
 export class SpendBatcher {
   readonly #range: PackedKeyImages;
   readonly #startBlock: bigint;
