@@ -40,7 +40,7 @@ test("a repeated init refreshes the network's nodes and enclaves, and nothing el
   await initSite(options);
   rmSync(files.firstStart);
   const config = read(files.config);
-  const { trust } = loadNetwork(files.wallets, parent);
+  const { trust, asOf } = loadNetwork(files.wallets, parent);
   const network = loadNetwork(options.network, parent);
   const consensus = [...network.consensus, "mc://new.example/"];
   const upgraded = {
@@ -56,6 +56,8 @@ test("a repeated init refreshes the network's nodes and enclaves, and nothing el
   writeFileSync(files.config, config);
 
   expect((await initSite(options)).outcome).toContain("Updated");
+  // An app ignores a signed update that has the same date as its description.
+  expect(Date.parse(loadNetwork(files.wallets, parent).asOf) - Date.parse(asOf)).toBe(86_400_000);
   expect(loadNetwork(files.wallets, parent)).toMatchObject({
     consensus,
     trust: { ...trust, consensus: mainnet.trust.consensus },

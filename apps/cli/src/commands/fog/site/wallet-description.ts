@@ -13,6 +13,8 @@ import { recordIdentity } from "./site-identity.ts";
 import { loadNetwork } from "./site-network.ts";
 import type { SiteSettings } from "./site-settings.ts";
 
+const DAY_MS = 86_400_000;
+
 /**
  * Writes wallets.json, and returns whether it changed. Fog enclaves stay trusted once they are listed, because hosts are
  * upgraded one at a time. First records the settings that wallets will depend on.
@@ -40,7 +42,7 @@ export async function updateWalletDescription(site: SiteSettings): Promise<boole
   );
   const description: Network = {
     ...network,
-    asOf: new Date().toISOString().slice(0, 10),
+    asOf: chooseDate(earlier),
     fog: describeFog(url, files.rootCertificate),
     fogView: [`${ServiceUri.fromResponderId("fogView", responderId, useTls)}`],
     fogLedger: [`${ServiceUri.fromResponderId("fogLedger", responderId, useTls)}`],
@@ -57,6 +59,12 @@ export async function updateWalletDescription(site: SiteSettings): Promise<boole
   if (earlier !== undefined && formatNetwork({ ...earlier, asOf: description.asOf }) === json) return false;
   parseNetwork(json, { name: files.wallets });
   return writeFileAtomicallySync(files.wallets, json);
+}
+
+/** Returns today's date, or the day after the earlier description's if that is later. Apps ignore an update with the same date. */
+function chooseDate(earlier: Network | undefined): string {
+  const next = earlier === undefined ? 0 : Date.parse(earlier.asOf) + DAY_MS;
+  return new Date(Math.max(new Date().getTime(), next)).toISOString().slice(0, 10);
 }
 
 function merge<T>(...lists: (readonly T[] | undefined)[]): T[] {
