@@ -28,7 +28,7 @@ export interface Execution {
   readonly calls: readonly string[];
   /**
    * The bytes allocated on the JavaScript heap so far, summed over regular samples, minus that sum for the group's first
-   * scenario in the same process. It is `NaN` if a garbage collection interrupted either trace. The final count alone
+   * scenario in the same process. It is `NaN` if garbage collection disturbed either measurement. The final count alone
    * could hide a small allocation, because it includes the unused end of each heap page.
    */
   readonly heapUse: number;

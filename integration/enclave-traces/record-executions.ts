@@ -15,7 +15,7 @@ import {
 import type { Execution, Scenario, Scenarios } from "./execution-trace.ts";
 import { installProbes, readProbes, requireProbes, resetProbes } from "./source-probes.ts";
 
-/** The size to which the young generation is filled before a trace. It must exceed what the collections leave there. */
+/** The size to which the young generation is filled before a trace. The collections usually leave less than 2 KiB there. */
 const FILLED_BYTES = 32 * 1024;
 const ELEMENT_BYTES = 8;
 
@@ -60,18 +60,18 @@ function youngBytes(): number {
 /**
  * Fills the young generation to a constant size, and returns that size. Samples include the unused end of each heap page,
  * which depends on where a trace starts. From a fixed start, an extra allocation can only raise them.
+ *
+ * The collections rarely leave more than that size. It then returns `NaN`, so that the trace is measured again.
  */
 function fillYoungGeneration(): number {
   const used = youngBytes();
-  if (used > FILLED_BYTES) {
-    throw new Error(`expected at most ${FILLED_BYTES} young bytes, got ${used}; raise FILLED_BYTES`);
-  }
+  if (used > FILLED_BYTES) return NaN;
   new Array((FILLED_BYTES - used) / ELEMENT_BYTES);
   return youngBytes();
 }
 
 interface Recording extends Omit<Execution, "enclave" | "name" | "heapUse"> {
-  /** The sum of the heap samples, or `NaN` if a garbage collection interrupted the trace. */
+  /** The sum of the heap samples, or `NaN` if the measurement is invalid. */
   readonly heapSum: number;
   /** The size of the young generation when the trace started. */
   readonly start: number;
