@@ -48,6 +48,9 @@ const V8_FLAGS = [
   "--min-semi-space-size=64",
 ];
 
+/** The number of runs before a group is recorded. V8 shrinks a class's instances after it has created seven of them. */
+const WARM_UPS = 8;
+
 /** The maximum number of times to measure a group's heap use again. */
 const MAX_REMEASUREMENTS = 5;
 
@@ -62,7 +65,7 @@ const MAX_REMEASUREMENTS = 5;
  */
 export async function recordExecutions(withoutHeapUse: readonly string[]): Promise<Execution[]> {
   const executions: Execution[] = [];
-  for (const [enclave, group] of Map.groupBy(await recordInNewProcess(1), ({ enclave }) => enclave)) {
+  for (const [enclave, group] of Map.groupBy(await recordInNewProcess(WARM_UPS), ({ enclave }) => enclave)) {
     if (withoutHeapUse.includes(enclave)) executions.push(...group.map((one) => ({ ...one, heapUse: 0 })));
     else executions.push(...(await remeasureHeapUse(enclave, group)));
   }
@@ -73,7 +76,7 @@ async function remeasureHeapUse(enclave: string, recorded: readonly Execution[])
   let group = recorded;
   for (let attempt = 1; attempt <= MAX_REMEASUREMENTS && differsOnlyInHeapUse(group); attempt++) {
     // The group runs alone, with one more warm-up run each time, so that a table is rebuilt one trace earlier.
-    const repeated = await recordInNewProcess(attempt, enclave);
+    const repeated = await recordInNewProcess(WARM_UPS + attempt, enclave);
     group = group.map((one, i) => (repeated[i]?.heapUse === 0 ? { ...one, heapUse: 0 } : one));
   }
   return group;
