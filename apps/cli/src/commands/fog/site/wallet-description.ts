@@ -63,8 +63,9 @@ export async function updateWalletDescription(site: SiteSettings): Promise<boole
 
 /** Returns today's date, or the day after the earlier description's if that is later. Apps ignore an update with the same date. */
 function chooseDate(earlier: Network | undefined): string {
-  const next = earlier === undefined ? 0 : Date.parse(earlier.asOf) + DAY_MS;
-  return new Date(Math.max(new Date().getTime(), next)).toISOString().slice(0, 10);
+  const today = new Date();
+  const next = earlier === undefined ? today : new Date(Date.parse(earlier.asOf) + DAY_MS);
+  return (next > today ? next : today).toISOString().slice(0, 10);
 }
 
 function merge<T>(...lists: (readonly T[] | undefined)[]): T[] {
