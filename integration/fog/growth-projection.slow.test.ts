@@ -1,5 +1,6 @@
 /** Projects five years of a single host's growth. The chain only claims its size, and no map is allocated. */
 import { ledgerBlocks } from "@mobilecoin-ts/fog-blocks";
+import { MAX_OUTPUT_CAPACITY } from "@mobilecoin-ts/fog-ledger/internal";
 import { HostMaps } from "@mobilecoin-ts/fog-site/internal/host";
 import {
   calculateMapCosts,
@@ -43,8 +44,9 @@ function claimOutputs(outputs: number) {
 
 // The restart points are random, so each limit assumes the earliest ones.
 test.for([
-  { gigabytes: 48, mostRestarts: 22 },
-  { gigabytes: 64, mostRestarts: 6 },
+  { gigabytes: 32, mostRestarts: 26 },
+  { gigabytes: 48, mostRestarts: 8 },
+  { gigabytes: 64, mostRestarts: 2 },
   { gigabytes: 128, mostRestarts: 2 },
 ])("a host with $gigabytes GB restarts at most $mostRestarts times", async ({ gigabytes, mostRestarts }) => {
   const ordinary = gigabytes * 1e9;
@@ -72,7 +74,8 @@ test.for([
     await maps.recount(claimOutputs(FIRST_OUTPUTS + added), database);
     for (const { part, isFull, daysUntilReload, daysUntilFull } of maps.forecast()) {
       expect(isFull).toBe(false);
-      expect(daysUntilReload).toBeLessThan(daysUntilFull);
+      if (running[part] === MAX_OUTPUT_CAPACITY) expect(daysUntilReload).toBeUndefined();
+      else expect(daysUntilReload).toBeLessThan(daysUntilFull);
       if (daysUntilReload !== 0) continue;
       start(part);
       restarts++;

@@ -33,15 +33,15 @@ export const UNIT_COSTS: UnitCosts = {
   downloadBytes: { connection: 19_000, searchKey: 575, keyImage: 66 },
   overheadBytes: { server: 500e6, partitionThread: 65e6, viewRecord: 16 },
   view: [
-    { memoryGb: 1, startupSeconds: 7.3, responseMicrosPerKey: 30 },
-    { memoryGb: 7, startupSeconds: 102, responseMicrosPerKey: 49 },
+    { memoryGb: 0.86, startupSeconds: 7.5, responseMicrosPerKey: 30 },
+    { memoryGb: 7, startupSeconds: 75, responseMicrosPerKey: 49 },
   ],
   ledger: [
-    { memoryGb: 0.64, startupSeconds: 6.8, responseMicrosPerKey: 22 },
-    { memoryGb: 1.8, startupSeconds: 62, responseMicrosPerKey: 28 },
+    { memoryGb: 0.36, startupSeconds: 4.6, responseMicrosPerKey: 22 },
+    { memoryGb: 1.8, startupSeconds: 38, responseMicrosPerKey: 28 },
   ],
   outputs: [
-    { loadSeconds: 23, paymentMillis: 5.4 },
-    { loadSeconds: 313, paymentMillis: 9.5 },
+    { loadSeconds: 5.4, paymentMillis: 2.7 },
+    { loadSeconds: 62, paymentMillis: 4.1 },
   ],
 };

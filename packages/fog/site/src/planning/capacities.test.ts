@@ -27,7 +27,7 @@ function plan(
   };
 }
 
-function sign(outputs: number, edmm: boolean) {
+function sign(outputs: number, edmm: boolean, viewSize = "8G") {
   const parent = mkdtempSync(join(tmpdir(), "fog-manifests-"));
   onTestFinished(() => rmSync(parent, { recursive: true }));
   const write = (name: string, size: string, threads: number) => {
@@ -41,7 +41,7 @@ function sign(outputs: number, edmm: boolean) {
   };
   return calculateMapCosts({
     ingest: write("ingest", "8G", 32),
-    view: write("view", "8G", 32),
+    view: write("view", viewSize, 32),
     ledger: write("ledger", "32G", 34),
   });
 }
@@ -63,6 +63,16 @@ test("spare memory makes room for twice the contents, within half of the memory"
   expect(plan(10e6, 48e9).memory).toMatch(/^2(3\.\d|4\.0) GB/);
   expect(plan(10e6, 24e9).allocation).toEqual(plan(10e6, 16e9).allocation);
   expect(plan(2e6, 128e9, { recentOutputs: 3e6 }).allocation.ledger).toBe(5_046_272);
+});
+
+test("view gets a second partition instead of a stripe, unless its manifest sets the workers", async () => {
+  expect(plan(6e6, 16e9, { view: 6e6 }).capacities.view.partitions).toBe(1);
+  expect(plan(10e6, 24e9, { view: 10e6 }).capacities.view.partitions).toBe(2);
+  const costs = await sign(12e6, false, "32G");
+  expect(plan(10e6, 128e9, { costs, view: 10e6 }).capacities.view).toMatchObject({
+    mapCapacity: 11_010_048,
+    partitions: 1,
+  });
 });
 
 test("the headroom shrinks before a part is rejected, and ingest still fits then", () => {

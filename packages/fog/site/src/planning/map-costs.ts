@@ -7,7 +7,10 @@ import {
 } from "@mobilecoin-ts/fog-ledger/internal";
 
 export const CAPACITY_STEP = 65_536;
-/** A larger view partition needs stripes, which waste memory (docs/operators/fog-sizing.md). */
+/**
+ * A larger view partition needs stripes. Another partition takes more CPU time to load, but serves lookups on another core
+ * (docs/operators/fog-sizing.md#partitions-or-stripes).
+ */
 const PARTITION_CAPACITY = 7_500_000;
 const WORKER_BYTES = 65e6;
 /** Under Gramine, the 512 MiB that V8 reserves for each thread's code are resident, and so is a copy of Node.js. */
