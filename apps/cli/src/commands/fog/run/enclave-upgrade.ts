@@ -52,7 +52,7 @@ function listSteps(settings: PartSettings, stateFile: string, localNodeId: strin
     "   install.sh keeps that command at PREFIX/lib/mobilecoin/releases/VERSION/bin/mobilecoin.mjs.",
     ...(gramineManifest === undefined ? [] : ["   Set OLD_MANIFEST to that release's ingest manifest."]),
     `     MC_AUTOMATIC_FAILOVER=true "$OLD" fog-ingest-server ${flags.join(" ")}`,
-    `   Then start this release's fog run beside it. It looks for that server at 127.0.0.1:${previousPort}, so keep that port.`,
+    `   Once it listens on 127.0.0.1:${previousPort}, start this release's fog run beside it. No server responded there just now.`,
     "3. On one host, run: mobilecoin fog rotate",
     "4. Stop the previous release's ingest servers once fog status no longer shows the rotation.",
   ];
