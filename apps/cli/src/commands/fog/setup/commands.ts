@@ -1,4 +1,4 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { CommandContext } from "../../../context/command-context.ts";
 import { examples } from "../../../options/shared-options.ts";
 import { printLine } from "../../../terminal/terminal.ts";
@@ -33,9 +33,10 @@ export function addInitCommand(fog: Command, { terminal }: CommandContext): void
       "public URL, which becomes a permanent part of your users' addresses: fog://HOST, or insecure-fog://HOST:PORT without TLS",
     )
     .option(
-      "--database <url>",
-      "empty PostgreSQL database, as postgres://user:password@host/name (default: an embedded database, for a trial with one host)",
+      "--database-file <file>",
+      "file with the URL of an empty PostgreSQL database, as postgres://user:password@host/name (default: an embedded database, for a trial with one host)",
     )
+    .addOption(databaseOption())
     .addOption(directoryOption());
   addHostOptions(init)
     .optionsGroup("Existing authority (default: create one):")
@@ -67,7 +68,7 @@ export function addInitCommand(fog: Command, { terminal }: CommandContext): void
       "after",
       examples(
         "mobilecoin fog init --network local --url insecure-fog://localhost:8600",
-        "mobilecoin fog init --network local --url fog://fog.example.com --database postgres://fog@db.example.com/fog",
+        "mobilecoin fog init --network local --url fog://fog.example.com --database-file database.url",
       ),
     )
     .action(async (options: InitOptions) => {
@@ -81,7 +82,8 @@ export function addJoinCommand(fog: Command, { terminal }: CommandContext): void
   const join = fog
     .command("join")
     .description("create the directory of another host, so that either host can fail")
-    .requiredOption("--database <url>", "PostgreSQL URL of the first host's database")
+    .option("--database-file <file>", "file with the PostgreSQL URL of the first host's database")
+    .addOption(databaseOption())
     .option(
       "--token-file <file>",
       "copy of the file named token in the first host's directory (default: the token in $MC_FOG_TOKEN)",
@@ -91,9 +93,7 @@ export function addJoinCommand(fog: Command, { terminal }: CommandContext): void
     .addHelpText("after", JOIN_HELP)
     .addHelpText(
       "after",
-      examples(
-        "mobilecoin fog join --dir fog2 --database postgres://fog@db.example.com/fog --token-file fog/token",
-      ),
+      examples("mobilecoin fog join --dir fog2 --database-file database.url --token-file fog/token"),
     )
     .action(async (options: JoinOptions) => {
       const { joinSite } = await import("./join-site.ts");
@@ -117,6 +117,13 @@ export function addRenewCommand(fog: Command, { terminal }: CommandContext): voi
       const { renewCertificate } = await import("./renew-certificate.ts");
       printLine(terminal, renewCertificate(options));
     });
+}
+
+function databaseOption(): Option {
+  return new Option(
+    "--database <url>",
+    "PostgreSQL URL in place of --database-file; other users of this machine can read a password in it",
+  ).conflicts("databaseFile");
 }
 
 /** Adds the options that may differ between the hosts of one Fog. */

@@ -6,6 +6,7 @@ import { nameFile } from "../site/shared-files.ts";
 import { parseConfig, SETTINGS, SettingError, type SiteConfig } from "../site/site-config.ts";
 import type { SiteFiles } from "../site/site-files.ts";
 import type { SiteSettings } from "../site/site-settings.ts";
+import type { DatabaseOptions } from "./database-file.ts";
 
 const PATHS = [
   "tlsCertificate",
@@ -44,8 +45,12 @@ export function describeConflict({ config }: SiteFiles): string {
 }
 
 /** Rethrows an error, and names the flag if a setting is invalid. */
-export function rejectFlag(error: unknown): never {
+export function rejectFlag(error: unknown, { databaseFile }: DatabaseOptions): never {
   if (!(error instanceof SettingError)) throw error;
+  if (error.setting === "database" && databaseFile !== undefined)
+    throw new CliError(`--database-file ${error.message.replace(/^must be/, "must contain")}`, {
+      exitCode: 2,
+    });
   const flag = error.setting.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   throw new CliError(`--${flag} ${error.message}`, { exitCode: 2 });
 }

@@ -25,21 +25,26 @@ import { updateWalletDescription } from "../site/wallet-description.ts";
 import { type AuthorityOptions, planAuthority } from "./authority.ts";
 import { chooseAddresses } from "./choose-addresses.ts";
 import { describeConflict, rejectFlag, requireSameSettings, shortenPaths } from "./config-flags.ts";
+import { type DatabaseOptions, readDatabaseOption } from "./database-file.ts";
 import { findNetwork, type NetworkOptions, planAttestation } from "./find-network.ts";
 import { createFiles, type NewFile } from "./new-files.ts";
 import type { SetupResult } from "./next-steps.ts";
 
 export type InitOptions = SiteConfig &
   DirectoryOptions &
+  DatabaseOptions &
   AuthorityOptions &
   NetworkOptions & { readonly new?: boolean };
 
 const JOIN_ADVICE = "add this host to that Fog with mobilecoin fog join";
 
 /** Creates a Fog's first host, and returns its settings. @throws CliError; RecoveryError */
-export async function initSite(options: InitOptions): Promise<SetupResult> {
+export async function initSite(flags: InitOptions): Promise<SetupResult> {
+  const options = { ...flags, database: readDatabaseOption(flags) };
   const files = listSiteFiles(options.dir);
-  const outcome = await (existsSync(files.config) ? checkSite : createSite)(options, files).catch(rejectFlag);
+  const outcome = await (existsSync(files.config) ? checkSite : createSite)(options, files).catch(
+    (error: unknown) => rejectFlag(error, options),
+  );
   rmSync(files.unfinishedInit, { force: true });
   const site = await readSiteSettings(files.directory);
   await updateWalletDescription(site);

@@ -25,11 +25,13 @@ test("hosts join with their own ports, and only the first may create a key", asy
   parts.defer(async () => void (await server.query(`DROP DATABASE ${name} WITH (FORCE)`)));
   const database = new URL(`/${name}`, SERVER).href;
   const { parent, options, files } = await prepareSite();
-  await initSite({ ...options, database });
+  const databaseFile = join(parent, "database.url");
+  writeFileSync(databaseFile, `${database}\n`);
+  await initSite({ ...options, databaseFile });
 
   const addHost = async (directory: string, flags = {}) => {
     const dir = join(parent, directory);
-    await joinSite({ dir, database, tokenFile: files.token, ...flags });
+    await joinSite({ dir, databaseFile, tokenFile: files.token, ...flags });
     const { files: own, listen, admin, peerAddress } = await readSiteSettings(dir);
     expect([own.firstStart, own.rootKey, join(dir, "unknown")].filter(existsSync)).toEqual([]);
     expect(readFileSync(own.wallets)).toEqual(readFileSync(files.wallets));

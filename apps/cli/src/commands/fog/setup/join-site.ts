@@ -13,16 +13,19 @@ import { loadNetwork } from "../site/site-network.ts";
 import { updateWalletDescription } from "../site/wallet-description.ts";
 import { chooseAddresses } from "./choose-addresses.ts";
 import { rejectFlag, requireSameSettings, shortenPaths } from "./config-flags.ts";
+import { type DatabaseOptions, readDatabaseOption } from "./database-file.ts";
 import { createFiles } from "./new-files.ts";
 import type { SetupResult } from "./next-steps.ts";
 
-export interface JoinOptions extends Omit<SiteConfig, "network" | "url">, DirectoryOptions {
-  readonly database: string;
+export interface JoinOptions extends Omit<SiteConfig, "network" | "url">, DirectoryOptions, DatabaseOptions {
   readonly tokenFile?: string;
 }
 
+type ResolvedOptions = JoinOptions & { readonly database: string };
+
 /** Creates another host of an existing Fog, and returns its settings. @throws CliError; RecoveryError */
-export async function joinSite(options: JoinOptions): Promise<SetupResult> {
+export async function joinSite(flags: JoinOptions): Promise<SetupResult> {
+  const options = { ...flags, database: findDatabase(flags) };
   const files = listSiteFiles(options.dir);
   const token = findToken(options);
   const isOtherFog = existsSync(files.token)
@@ -36,10 +39,19 @@ export async function joinSite(options: JoinOptions): Promise<SetupResult> {
   const outcome = await (existsSync(files.config)
     ? checkHost(options)
     : createHost(options, files, token)
-  ).catch(rejectFlag);
+  ).catch((error: unknown) => rejectFlag(error, options));
   const site = await readSiteSettings(files.directory);
   await updateWalletDescription(site);
   return { outcome, site };
+}
+
+function findDatabase(options: JoinOptions): string {
+  const database = readDatabaseOption(options);
+  if (database !== undefined) return database;
+  throw new CliError("fog join needs the first host's database", {
+    advice: "save its URL in a file and pass --database-file, or pass a URL without a password as --database",
+    exitCode: 2,
+  });
 }
 
 function findToken({ tokenFile }: JoinOptions): string {
@@ -57,7 +69,7 @@ async function checkHost(options: JoinOptions): Promise<string> {
   return `${options.dir} is already a host of this Fog. To add another host on this machine, pass a new directory with --dir.`;
 }
 
-async function createHost(options: JoinOptions, files: SiteFiles, token: string): Promise<string> {
+async function createHost(options: ResolvedOptions, files: SiteFiles, token: string): Promise<string> {
   checkDatabaseUrl(options.database);
   await using database = RecoveryDatabase.onServer({ url: options.database, writable: true });
   await database.migrate();

@@ -84,7 +84,7 @@ function checkDatabase({ database }: SiteConfig, network: Network): void {
   else if (isPublicNetwork(network))
     throw new SettingError(
       "network",
-      "is a public network, and the embedded database is only for trials; specify a PostgreSQL URL (--database, or database in fog.toml)",
+      "is a public network, and the embedded database is only for trials; specify a PostgreSQL URL (--database-file, or database in fog.toml)",
     );
 }
 
