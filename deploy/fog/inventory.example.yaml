@@ -1,0 +1,38 @@
+# The settings of one Fog, for playbook.yaml. See docs/operators/fog-go-live.md.
+# The webhook's URL is usually a secret, so keep your copy private. File paths are absolute, and on this computer.
+all:
+  hosts:
+    # ansible_host is the address for SSH. The machines reach each other at their private IPv4 addresses.
+    first:
+      ansible_host: 203.0.113.11
+      fog_private_address: 10.0.0.11
+    second:
+      ansible_host: 203.0.113.12
+      fog_private_address: 10.0.0.12
+  vars:
+    ansible_user: root
+
+    # The domain becomes a permanent part of your users' addresses.
+    fog_domain: fog.example.com
+    fog_package: /home/operator/mobilecoin-ts-VERSION.tgz
+    # mainnet, testnet, or the path of a private network's description.
+    fog_network: mainnet
+    # Your provider's cache of Intel's SGX certificates.
+    fog_pccs_url: https://pccs.example.com/
+    # The directory at which both machines have mounted storage from another site.
+    fog_backup_storage: /mnt/fog-backup
+    # Alertmanager posts each alert to this URL.
+    fog_alert_webhook: https://pager.example.com/hook
+    # Required: true if wallets need a token from your backend, or false if anyone may use this Fog.
+    fog_require_tokens:
+
+    # A private network needs the URLs of its block archives, unless its description lists them.
+    # fog_archives: [https://archive.example.com/]
+    # It may simulate the enclaves, with the directory of its development authority. It then needs no PCCS.
+    # fog_development_root: /home/operator/attestation
+    # It may supply a TLS certificate instead of using Let's Encrypt, and the private CA that issued it.
+    # fog_tls_certificate: /home/operator/fullchain.pem
+    # fog_tls_key: /home/operator/privkey.pem
+    # fog_tls_ca: /home/operator/ca.pem
+    # It may use a Node.js 24 that is already installed in /usr or /usr/local.
+    # fog_install_node: false

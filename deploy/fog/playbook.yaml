@@ -1,0 +1,71 @@
+# Takes a Fog live on two Debian 12 machines, keeps them up to date, and rebuilds them. See docs/operators/fog-go-live.md.
+#
+#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_create=true      creates a Fog
+#   ansible-playbook -i inventory.yaml playbook.yaml                         applies changes, or rejoins a blank second machine
+#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_rebuild=true -e fog_old_machines_are_off=true
+#                                                                            rebuilds the first machine, or both
+#
+# Any run can be interrupted and repeated. With --check, it only checks the preconditions.
+- name: Check the inventory and the machines
+  hosts: all
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  tasks:
+    - name: Check the preconditions
+      ansible.builtin.import_tasks: playbook/check-preconditions.yaml
+    - name: Choose the procedure
+      ansible.builtin.import_tasks: playbook/choose-procedure.yaml
+
+- name: Set up one machine at a time
+  hosts: first:second
+  order: sorted
+  serial: 1
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  environment: "{{ fog_environment }}"
+  tasks:
+    - name: Stop after the checks
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode
+    - name: Install the software
+      ansible.builtin.import_tasks: playbook/install-software.yaml
+    - name: Restore the host's directory and files
+      ansible.builtin.command:
+        argv: [mobilecoin, fog, restore-host, "{{ fog_host_backup }}"]
+        creates: "{{ fog_host_directory }}/fog.toml"
+      when: fog_procedure == "rebuild" and fog_machine.has_backup
+    - name: Set up the database
+      ansible.builtin.import_tasks: playbook/set-up-database.yaml
+      when: inventory_hostname == "first"
+    - name: Set up the load balancer and TLS
+      ansible.builtin.import_tasks: playbook/set-up-tls.yaml
+    - name: Start the host
+      ansible.builtin.import_tasks: playbook/start-host.yaml
+
+- name: Resume Fog on its restored database
+  hosts: first:second
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  environment: "{{ fog_environment }}"
+  tasks:
+    - name: Rescan the lost blocks
+      ansible.builtin.import_tasks: playbook/resume-fog.yaml
+      when: fog_procedure == "rebuild" and not ansible_check_mode
+
+- name: Finish one machine at a time
+  hosts: first:second
+  order: sorted
+  serial: 1
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  environment: "{{ fog_environment }}"
+  tasks:
+    - name: Stop after the checks
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode
+    - name: Apply changes, back up the host and turn on its alerts
+      ansible.builtin.import_tasks: playbook/finish-host.yaml

@@ -1,0 +1,45 @@
+- name: Wait for both hosts
+  ansible.builtin.import_tasks: wait-for-fog.yaml
+
+- name: Apply this host's changes
+  ansible.builtin.import_tasks: restart-host.yaml
+
+- name: Wait until this host serves wallets again
+  ansible.builtin.import_tasks: wait-for-fog.yaml
+
+- name: Back up the host
+  ansible.builtin.command:
+    cmd: "{{ fog_if_changed }} host-backup {{ script | quote }} {{ fog_host_backup }} {{ fog_service_inputs }} {{ inputs }}"
+  vars:
+    script: sh deploy/fog/require-mount.sh /mnt/fog-backup; mobilecoin fog backup-host {{ fog_host_backup }}
+    inputs: >-
+      /etc/mobilecoin/tls {{ fog_host_directory }}/keys {{ fog_host_directory }}/certificates {{ fog_host_directory }}/wallets.json
+      {{ fog_host_directory }}/client-secret
+  register: fog_step
+  changed_when: fog_step.stdout != "unchanged"
+
+- name: Install Prometheus and Alertmanager
+  ansible.builtin.import_tasks: install-packages.yaml
+  vars:
+    fog_packages: [prometheus, prometheus-alertmanager]
+
+- name: Configure the alerts
+  ansible.builtin.command:
+    cmd: "{{ fog_if_changed }} alerts {{ script | quote }} {{ fog_settings_file }} {{ fog_package_copy }}"
+  vars:
+    script: sh deploy/fog/configure-alerts.sh; systemctl restart prometheus prometheus-alertmanager
+  register: fog_step
+  changed_when: fog_step.stdout != "unchanged"
+
+- name: Start Prometheus and Alertmanager
+  ansible.builtin.systemd: { name: "{{ item }}", state: started, enabled: true }
+  loop: [prometheus, prometheus-alertmanager]
+
+- name: Download the description for wallets
+  ansible.builtin.fetch: { src: "{{ fog_host_directory }}/wallets.json", dest: "{{ inventory_dir }}/wallets.json", flat: true }
+  when: inventory_hostname == "first"
+
+- name: Record that the procedure has finished
+  ansible.builtin.file: { path: "{{ fog_state_directory }}/unfinished", state: absent }
+  delegate_to: first
+  when: inventory_hostname == "second"

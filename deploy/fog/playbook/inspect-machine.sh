@@ -1,0 +1,52 @@
+#!/bin/sh
+# Prints, in YAML, what a machine and its backup storage hold. It changes nothing.
+set -eu
+address=$1 storage=$2 domain=$3
+host=/var/lib/mobilecoin-fog
+state=/etc/mobilecoin/playbook
+backup=$storage/host-$address.tar
+
+report() {
+  name=$1
+  shift
+  if "$@" >/dev/null 2>&1; then echo "$name: true"; else echo "$name: false"; fi
+}
+report_text() { echo "$1: \"$(base64 --wrap 0)\""; }
+finds() { [ -n "$(find "$@" -print -quit)" ]; }
+has_address() { hostname --all-ip-addresses | tr ' ' '\n' | grep -qxF "$address"; }
+has_node() {
+  node --version | grep -q '^v24\.' && npm prefix --global | grep -qxE '/usr(/local)?'
+}
+# A blank machine has the settings and the enclaves of its backup.
+read_backup() { [ ! -f "$backup" ] || tar --extract --to-stdout --file "$backup" "./$1" 2>/dev/null || true; }
+read_config() { if [ -f $host/fog.toml ]; then cat $host/fog.toml; else read_backup fog.toml; fi; }
+read_setting() { read_config | sed -n "s/^ *$1 *= *[\"']\([^\"']*\).*/\1/p" | tr -d '\n'; }
+read_installed_enclaves() {
+  launcher=$(command -v mobilecoin) || return 0
+  cat "$(dirname "$(readlink -f "$launcher")")/../lib/cli/commands/enclave/enclaves.lock.json"
+}
+
+report is_debian_12 grep -qx VERSION_CODENAME=bookworm /etc/os-release
+report is_root test "$(id -u)" = 0
+report has_address has_address
+report resolves_domain getent hosts "$domain"
+report is_mounted mountpoint "$storage"
+report has_node has_node
+echo "memory_bytes: $(($(awk '/^MemTotal:/ { print $2 }' /proc/meminfo) * 1024))"
+echo "enclave_memory_bytes: $(cat /sys/devices/system/node/node*/x86/sgx_total_bytes 2>/dev/null | awk '{ sum += $1 } END { printf "%.0f", sum }')"
+
+report is_managed test -d $state
+echo "unfinished: \"$(cat $state/unfinished 2>/dev/null)\""
+report has_settings finds /etc/mobilecoin -type f
+report has_host test -f $host/fog.toml
+report has_host_files finds $host -type f
+report has_database finds /var/lib/postgresql -maxdepth 3 -name PG_VERSION -not -path '*.restoring/*'
+report has_backup test -f "$backup"
+report has_any_backup finds "$storage/" -maxdepth 1 -name 'host-*.tar'
+report has_archive test -e "$storage/repository/backup/fog"
+
+read_setting url | report_text url
+read_setting peer_address | report_text peer_address
+report requires_tokens test -n "$(read_setting client_secret_file)"
+read_installed_enclaves | report_text installed_enclaves
+read_backup enclaves.lock.json | report_text backed_up_enclaves

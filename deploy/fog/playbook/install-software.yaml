@@ -1,0 +1,85 @@
+- name: Create the configuration directory
+  ansible.builtin.file: { path: /etc/mobilecoin, state: directory, mode: "0755" }
+
+- name: Mark the machine as installed by the playbook
+  ansible.builtin.file: { path: "{{ fog_state_directory }}", state: directory, mode: "0700" }
+
+- name: Record the unfinished procedure
+  ansible.builtin.copy:
+    content: "{{ fog_procedure }}"
+    dest: "{{ fog_state_directory }}/unfinished"
+    mode: "0600"
+  when: inventory_hostname == "first" and fog_procedure != "update"
+
+- name: Save the scripts' settings
+  ansible.builtin.copy:
+    content: |
+      export DOMAIN={{ fog_domain }} ADDRESS={{ fog_private_address }}
+      export FIRST={{ hostvars.first.fog_private_address }} SECOND={{ hostvars.second.fog_private_address }}
+      export ALERT_WEBHOOK={{ fog_alert_webhook | quote }}
+    dest: "{{ fog_settings_file }}"
+    mode: "0600"
+  no_log: true
+  diff: false
+
+- name: Copy the package and the step runner
+  ansible.builtin.copy: { src: "{{ item.src }}", dest: "{{ item.dest }}", mode: "0600" }
+  loop_control: { label: "{{ item.dest }}" }
+  loop:
+    - { src: playbook/run-if-changed.sh, dest: "{{ fog_state_directory }}/" }
+    - { src: "{{ fog_package }}", dest: "{{ fog_package_copy }}" }
+
+- name: Link the backup storage to the path that the scripts use
+  ansible.builtin.file: { src: "{{ fog_backup_storage }}", dest: /mnt/fog-backup, state: link }
+  when: fog_backup_storage | regex_replace("/+$", "") != "/mnt/fog-backup"
+
+- name: Finish any interrupted package installation
+  ansible.builtin.command: dpkg --configure --pending
+  register: fog_step
+  changed_when: fog_step.stdout != ""
+
+- name: Install Debian's packages
+  ansible.builtin.import_tasks: install-packages.yaml
+  vars:
+    fog_packages: "{{ ['ca-certificates', 'curl', 'openssl', 'gettext-base', 'haproxy'] + ([] if fog_tls_certificate is defined else ['certbot']) }}"
+
+- name: Install Node.js 24 from NodeSource
+  when: fog_install_node | default(true) | bool
+  block:
+    - name: Download NodeSource's key
+      ansible.builtin.get_url:
+        url: https://deb.nodesource.com/gpgkey/nodesource-repo.gpg.key
+        dest: /usr/share/keyrings/nodesource.asc
+        mode: "0644"
+    - name: Add NodeSource's repository
+      ansible.builtin.copy:
+        content: |
+          deb [signed-by=/usr/share/keyrings/nodesource.asc] https://deb.nodesource.com/node_24.x nodistro main
+        dest: /etc/apt/sources.list.d/nodesource.list
+        mode: "0644"
+    - name: Install Node.js
+      ansible.builtin.apt: { name: nodejs>=24, update_cache: true }
+      when: not fog_machine.has_node
+
+- name: Install the release, its user and its service
+  ansible.builtin.command:
+    cmd: "{{ fog_if_changed }} release {{ script | quote }} {{ fog_package_copy }}"
+  vars:
+    script: |
+      tar -xzOf {{ fog_package_copy }} package/deploy/install.sh >{{ fog_state_directory }}/install.sh
+      sh {{ fog_state_directory }}/install.sh {{ fog_package_copy }}
+      cd "$(npm root --global)/mobilecoin-ts/deploy/systemd"
+      install -D -m 644 mobilecoin.sysusers.conf /etc/sysusers.d/mobilecoin.conf
+      systemd-sysusers
+      install -m 644 mobilecoin-fog.service /etc/systemd/system/
+  register: fog_step
+  changed_when: fog_step.stdout != "unchanged"
+
+- name: Install Gramine and Intel's quoting service
+  ansible.builtin.command:
+    cmd: "{{ fog_if_changed }} sgx {{ script | quote }}"
+  vars:
+    script: sh deploy/fog/install-sgx.sh {{ fog_pccs_url | quote }}
+  register: fog_step
+  changed_when: fog_step.stdout != "unchanged"
+  when: fog_uses_sgx

@@ -1,0 +1,41 @@
+- name: Copy the private network's description
+  ansible.builtin.copy: { src: "{{ fog_network }}", dest: /etc/mobilecoin/network.json, mode: "0644" }
+  when: not fog_has_preset
+
+- name: Look for the host
+  ansible.builtin.stat: { path: "{{ fog_host_directory }}/fog.toml", get_checksum: false }
+  register: fog_config
+
+- name: Create the host's directory
+  ansible.builtin.file: { path: "{{ fog_host_directory }}", state: directory, owner: mobilecoin, group: mobilecoin, mode: "0700" }
+
+- name: Create the Fog
+  ansible.builtin.import_tasks: create-fog.yaml
+  when: inventory_hostname == "first" and fog_procedure == "create" and not fog_config.stat.exists
+
+- name: Join the Fog
+  ansible.builtin.import_tasks: join-fog.yaml
+  when: inventory_hostname == "second" and not fog_config.stat.exists
+
+# On an existing host, fog init changes only the descriptions of the network, and rejects any other difference.
+- name: Apply the network's description
+  ansible.builtin.command:
+    cmd: "{{ fog_if_changed }} network {{ script | quote }} /etc/mobilecoin/network.json"
+  vars:
+    script: test -f {{ fog_host_directory }}/fog.toml; {{ fog_command }} init {{ fog_network_flags }}
+  register: fog_step
+  changed_when: fog_step.stdout != "unchanged"
+
+- name: Check whether the host is running
+  ansible.builtin.command: systemctl is-active mobilecoin-fog # noqa: command-instead-of-module
+  register: fog_activity
+  changed_when: false
+  failed_when: false
+
+# A running host restarts later, once the other one can take over.
+- name: Start a stopped host with its current files
+  ansible.builtin.import_tasks: restart-host.yaml
+  when: fog_activity.rc != 0
+
+- name: Enable the host
+  ansible.builtin.systemd: { name: mobilecoin-fog, state: started, enabled: true }

@@ -1,0 +1,35 @@
+# Constants and derived values. The operator's settings are in the inventory.
+ansible_pipelining: true
+
+fog_host_directory: /var/lib/mobilecoin-fog
+fog_host_backup: /mnt/fog-backup/host-{{ fog_private_address }}.tar
+# Its existence shows that the playbook installed the machine.
+fog_state_directory: /etc/mobilecoin/playbook
+fog_package_copy: "{{ fog_state_directory }}/package.tgz"
+fog_settings_file: "{{ fog_state_directory }}/fog.env"
+fog_ca_file: /usr/local/share/ca-certificates/fog.crt
+
+fog_uses_sgx: "{{ fog_development_root is not defined }}"
+fog_has_preset: "{{ fog_network in ['mainnet', 'testnet'] }}"
+fog_wants_creation: "{{ fog_create | default(false) | bool }}"
+fog_wants_rebuild: "{{ fog_rebuild | default(false) | bool }}"
+
+# The number of outputs for which new enclaves are signed, and the enclave memory that they need.
+fog_signed_outputs: 12582912
+fog_enclave_memory_bytes: 42949672960
+# The ordinary memory for the processes and PostgreSQL. A host with simulated enclaves also checks that its maps fit.
+fog_memory_bytes: 3500000000
+
+fog_environment: >-
+  {{ {"MC_FOG_DIR": fog_host_directory, "DEBIAN_FRONTEND": "noninteractive"}
+     | combine({"NODE_EXTRA_CA_CERTS": fog_ca_file} if fog_tls_ca is defined else {}) }}
+fog_if_changed: sh {{ fog_state_directory }}/run-if-changed.sh
+fog_command: runuser -u mobilecoin -- env --chdir={{ fog_host_directory }} mobilecoin fog
+fog_address_flags: --listen {{ fog_private_address }}:8443 --peer-address {{ fog_private_address }}:8090
+fog_network_flags: >-
+  --url fog://{{ fog_domain }} --network {{ fog_network if fog_has_preset else "/etc/mobilecoin/network.json" }}
+  {{ ("--archives " ~ (fog_archives | map("quote") | join(" "))) if fog_archives is defined else "" }}
+# The files whose changes need a restart of the host.
+fog_service_inputs: >-
+  {{ fog_package_copy }} {{ fog_host_directory }}/fog.toml {{ fog_host_directory }}/network.json {{ fog_ca_file }}
+  /etc/systemd/system/mobilecoin-fog.service /etc/systemd/system/mobilecoin-fog.service.d
