@@ -184,6 +184,16 @@ export const fogAlerts: AlertGroup = {
       example: { 'fog_ingest{op="blocks_lost_count",instance="a"}': "0x5 2x30" },
     },
     {
+      ...declareAlert("RecoveryDatabaseArchivingFails"),
+      todo: "Fog still works, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](fog-backup.md#archive-continuously) is mounted, writable and not full. PostgreSQL retries every minute, and the alert clears with the first success. It relies on `pg_stat_archiver`, which does not record a command that hangs, is killed or is not found, so also keep the scheduled backup check.",
+      example: {
+        'fog_recovery_db_archiving_failing{instance="a",part="ingest"}': "1x30",
+        'fog_recovery_db_archiving_failing{instance="a",part="view"}': "1x30",
+      },
+      exampleLabels: ['instance="a",part=""'],
+      counterexample: { 'fog_recovery_db_archiving_failing{instance="a"}': "0x5 1x8 0x20" },
+    },
+    {
       ...declareAlert("ReportsRunOut"),
       todo: `Resolve any ingest or database alert, and then read the active ingest server's log. The alert fires below ${REPORT_RESERVE.blocks} blocks, or below ${REPORT_RESERVE.whileCurrent} while ingest is at most ${REPORT_RESERVE.currentLag} blocks behind, so that a short expiry window alone does not trigger it.`,
       example: {

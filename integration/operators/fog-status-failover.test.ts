@@ -51,7 +51,9 @@ test.for<[title: string, own: string[], others: (string[] | undefined)[], ok: bo
   const findings = new Findings();
   const result = { findings, state: { samples }, isServing: true, keyStatus: { keys, hosts, problems: [] } };
 
-  expect(checkFailover(findings, result, false).ok).toBe(ok);
+  const answer = checkFailover(findings, result, false);
+  expect(answer.ok).toBe(ok);
+  expect(answer.detail.includes("does not cover losing the database")).toBe(ok);
   expect(findings.all.map(({ about }) => about)).toEqual(problems);
 });
 

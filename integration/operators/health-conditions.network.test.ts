@@ -171,6 +171,9 @@ const BOUNDARIES: readonly Boundary[] = [
   atLimit("NoIngressKeyIsPublished", "a retired key", 1, (n) => [
     [`fog_ingest_publishable_keys{server="a"} ${n}`],
   ]),
+  atLimit("RecoveryDatabaseArchivingFails", "the latest attempt", 1, (n) => [
+    [`fog_recovery_db_archiving_failing ${1 - n}`],
+  ]),
   atLimit("WalletServiceIsNotReady", "not ready", 1, (n) => [[`wallet_service_ready ${n}`]]),
   atLimit("ArchiveCannotBeRead", "one of two", 1, (n) => [
     [archive("a", "is_readable", n), archive("b", "is_readable", 1)],

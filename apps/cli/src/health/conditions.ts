@@ -36,6 +36,8 @@ export interface Condition {
   readonly advice: Advice;
   /** How `doctor` reports the condition. The default is a problem, and a `fallback` is one only if no other explains it. */
   readonly finding?: "warning" | "fallback";
+  /** The dependency that all hosts of a Fog share, if the condition is about one. `fog status` then reports it once. */
+  readonly sharedSubject?: "database";
   /** Whether the condition is a Fog server's lag, which `SOURCE_COMPONENTS` can explain. */
   readonly isFogLag?: true;
   /**
@@ -172,6 +174,16 @@ const DECLARATIONS = {
     what: "Fog ingest is {value} blocks behind the network",
     advice: "check the active server's log, its ledger, its watcher and the recovery database",
     isFogLag: true,
+  },
+  RecoveryDatabaseArchivingFails: {
+    query: Query.select("fog_recovery_db_archiving_failing").maxWithout("part").apply("==", 1),
+    // PostgreSQL retries every minute, so a brief failure of the storage clears before this.
+    lasting: "10m",
+    severity: "warning",
+    what: "WAL archiving is failing, so new data in the recovery database is not backed up",
+    advice:
+      "read the archive command's error in PostgreSQL's log, and check that the backup storage is mounted, writable and not full",
+    sharedSubject: "database",
   },
   ReportsRunOut: {
     query: attributeToIngest(

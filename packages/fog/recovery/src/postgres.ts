@@ -1,6 +1,7 @@
 import { abortable, growingPause, sleep, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { type Logger, type MetricsRegistry, PeriodicTask, silentLogger } from "@mobilecoin-ts/service";
 import { PostgresError, PostgresServer, type PostgresSession } from "@mobilecoin-ts/service/postgres";
+import { ArchivingMonitor } from "./archiving-monitor.ts";
 import { RecoveryError } from "./error.ts";
 import { Reachability } from "./reachability.ts";
 import { readReplication } from "./replication.ts";
@@ -77,10 +78,13 @@ export function postgres(options: PostgresOptions): Sql {
     retrying((session) => session.query(statement, parameters));
 
   const monitor = new ReplicationMonitor(logger, metrics);
+  const archiving = new ArchivingMonitor(logger, metrics);
   const check = async (): Promise<void> => {
     // `retrying` has already recorded an outage, and durable reads report any other failure of this query.
     const replication = await readReplication({ query }).catch(() => undefined);
-    if (replication !== undefined) monitor.observe(replication);
+    if (replication === undefined) return;
+    monitor.observe(replication);
+    await archiving.check({ query });
   };
   const checks =
     metrics && new PeriodicTask(check, { name: "database check", intervalMs: CHECK_INTERVAL_MS });

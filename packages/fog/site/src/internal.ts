@@ -1,4 +1,5 @@
 export { createLoopbackUri, startLedger, startReport, startView } from "./client-servers.ts";
+export { type ClientSecrets, createClientAuthenticator } from "./client-tokens.ts";
 export { SiteError } from "./error.ts";
 export { CLOCK_METRIC } from "./health/clock-metric.ts";
 export {

@@ -6,6 +6,8 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Advice } from "../../health/advice.ts";
 import type { ServerCheck } from "./server-check.ts";
 
+export const TOKEN_REJECTED = "the server requires a client token, and none was sent or it was rejected";
+
 export const BLOCKED_ADVICE =
   "the operator may block this country, IP address or app, or a firewall on your side may block the server; contact the operator or your network's administrator";
 export const WEB_PAGE_ADVICE =
@@ -27,7 +29,7 @@ export function reportFailure(check: ServerCheck, uri: ServiceUri, error: unknow
   if (isBlockedStatus(status))
     return report(`this client may be blocked (HTTP status ${status})`, BLOCKED_ADVICE);
   if (code === Code.Unauthenticated) {
-    return report("the server requires a client token, and none was sent or it was rejected", {
+    return report(TOKEN_REJECTED, {
       code: "checkIdentity",
       text: `add valid credentials to the URI: ${`${uri}`.replace("://", "://USER:PASSWORD@")}; the operator generates them with: mobilecoin network client-token`,
     });

@@ -68,7 +68,7 @@ test("the public port relays wallets' calls and streams, and nothing else", asyn
     ledger: port,
     report: () => undefined,
     chainId: "local",
-    clientSecret: undefined,
+    clientSecrets: undefined,
     isReady: () => false,
   });
   using transport = grpcTransport(listen, { chainId: "local", timeoutMs: 60_000 });
@@ -106,7 +106,7 @@ test("a host that fails its health check ends connections after their requests",
     ledger: none,
     report: none,
     chainId: "local",
-    clientSecret: undefined,
+    clientSecrets: undefined,
     isReady: () => isReady,
   });
   const url = `http://${listen.address}`;
@@ -148,6 +148,8 @@ test("the private port needs the password, selects a server, and cannot replace 
   expect(await call(1, "right", "newKeys")).toBe("Unimplemented");
 });
 
+const secondSecret = new Uint8Array(32).fill(0xb2);
+
 /** Starts a part that requires tokens and holds requests. */
 async function startPart(status: ChainStatus) {
   const part = { status, metrics: new MetricsRegistry() };
@@ -174,7 +176,7 @@ async function startWaitingPort(view: () => number | undefined, ledger = view) {
     report: view,
     heldMetrics: metrics,
     chainId: "local",
-    clientSecret: bytesToHex(secret),
+    clientSecrets: [bytesToHex(secret), bytesToHex(secondSecret)],
     isReady: () => true,
   });
   const wait = async (blockCount: bigint, { chainId = "local", key = secret, isLedger = false } = {}) => {
@@ -218,6 +220,7 @@ test("gRPC and HTTP wallets share one request per part, and each is checked", as
   await expectHeld(port, 2);
 
   expect(await port.wait(3n)).toBe(4n);
+  expect(await port.wait(3n, { key: secondSecret })).toBe(4n);
   expect(await port.wait(3n, { isLedger: true })).toBe(9n);
   expect(await codeOf(port.wait(3n, { chainId: "other" }))).toBe("FailedPrecondition");
   expect(await codeOf(port.wait(3n, { key: new Uint8Array(32) }))).toBe("Unauthenticated");
@@ -265,7 +268,7 @@ test("a web page can read Fog ledger's limit of key images through the public po
     report: port,
     cors: { origins: "*" },
     chainId: "local",
-    clientSecret: undefined,
+    clientSecrets: undefined,
     isReady: () => true,
   });
   const { headers } = await fetch(`http://${listen.address}/gw/fog_ledger.FogKeyImageAPI/Auth`, {

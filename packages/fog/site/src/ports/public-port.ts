@@ -7,7 +7,6 @@ import {
   type ServerOptions,
   startServer,
   textAnswer,
-  tokenAuthenticator,
   tokenCredentials,
 } from "@mobilecoin-ts/service";
 import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
@@ -20,6 +19,7 @@ import {
 } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { FogViewAPI, FogViewRouterAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
+import { type ClientSecrets, createClientAuthenticator } from "../client-tokens.ts";
 import { type FindPort, Relay } from "./relay.ts";
 import { SharedWait } from "./shared-wait.ts";
 
@@ -35,8 +35,8 @@ interface PublicPortOptions
   readonly ledger: FindPort;
   /** The chain id that the view and ledger servers check. */
   readonly chainId: string;
-  /** The secret of the tokens that the view and ledger servers require, in hex. */
-  readonly clientSecret: string | undefined;
+  /** The secrets of the tokens that the view and ledger servers require. */
+  readonly clientSecrets: ClientSecrets | undefined;
   /** Returns whether a load balancer should send wallets here. */
   readonly isReady: () => boolean;
 }
@@ -47,9 +47,9 @@ interface PublicPortOptions
  * @throws ServiceError `Listen`, `TlsFiles`
  */
 export async function startPublicPort(options: PublicPortOptions): Promise<AsyncDisposable> {
-  const { report, view, ledger, chainId, clientSecret, isReady, ...server } = options;
-  const secret = clientSecret === undefined ? undefined : hexToBytes(clientSecret);
-  const checks = requestChecks({ chainId, ...(secret && { authenticator: tokenAuthenticator({ secret }) }) });
+  const { report, view, ledger, chainId, clientSecrets, isReady, ...server } = options;
+  const secret = clientSecrets && hexToBytes(clientSecrets[0]);
+  const checks = requestChecks({ chainId, authenticator: createClientAuthenticator(clientSecrets) });
   const access = {
     chainId,
     ...(secret && { credentials: tokenCredentials({ username: "public-port", secret }) }),

@@ -1,9 +1,12 @@
 /** The parts behind the public port. */
 
-import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { ShardServer } from "@mobilecoin-ts/fog-shards";
-import { startLedger, startReport, startView } from "@mobilecoin-ts/fog-site/internal";
-import { anonymousAuthenticator, tokenAuthenticator } from "@mobilecoin-ts/service";
+import {
+  createClientAuthenticator,
+  startLedger,
+  startReport,
+  startView,
+} from "@mobilecoin-ts/fog-site/internal";
 import { enclaveSite } from "../../../server/enclave-options.ts";
 import { describeLoading } from "./loading-progress.ts";
 import type { PartContext, StartedPart } from "./part-context.ts";
@@ -45,17 +48,13 @@ async function describeServer(
   { settings, logger, metrics, signal, onFatal }: PartContext,
   program: "view" | "ledger",
 ) {
-  const { chain, enclaves, responderId, clientSecret } = settings;
-  const authenticator =
-    clientSecret === undefined
-      ? anonymousAuthenticator
-      : tokenAuthenticator({ secret: hexToBytes(clientSecret) });
+  const { chain, enclaves, responderId, clientSecrets } = settings;
   const site = await enclaveSite(enclaves[program], chain.id);
   return {
     site,
     chainId: chain.id,
     responderId,
-    authenticator,
+    authenticator: createClientAuthenticator(clientSecrets),
     growsAutomatically: true,
     logger,
     metrics,

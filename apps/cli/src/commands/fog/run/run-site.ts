@@ -112,7 +112,7 @@ async function startHost(run: Run): Promise<void> {
     listen: { ...site.listen, kind: "fogReport" },
     cors: site.cors,
     chainId: site.chain.id,
-    clientSecret: site.clientSecret,
+    clientSecrets: site.clientSecrets,
     heldMetrics: parts,
     report: () => parts.readState("report").port,
     view: () => parts.readState("view").port,

@@ -55,7 +55,7 @@ export function addInitCommand(fog: Command, { terminal }: CommandContext): void
     .option("--cors-origins <origins...>", "web origins that may call the public port (default: all)")
     .option(
       "--client-secret-file <file>",
-      "require wallets to present tokens derived from this secret of 64 hex digits",
+      "require wallets to present tokens derived from a secret in this file (one or two lines of 64 hex digits)",
     )
     .optionsGroup("Networks with simulated enclaves:")
     .option("--data-dir <folder>", "directory of the devnet (default: $MOBILECOIN_DATA_DIR or ./devnet-data)")

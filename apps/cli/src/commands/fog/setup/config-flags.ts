@@ -40,7 +40,7 @@ export function requireSameSettings(flags: Partial<SiteConfig>, { files, enclave
   if (different !== undefined) throw new SettingError(different, describeConflict(files));
 }
 
-export function describeConflict({ config }: SiteFiles): string {
+function describeConflict({ config }: SiteFiles): string {
   return `differs from ${config}, which is never overwritten; omit the flag, edit that file, or choose another directory with --dir`;
 }
 

@@ -14,7 +14,8 @@ import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { formatNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../../core/cli-error.ts";
 import type { DirectoryOptions } from "../directory-option.ts";
-import { readClientSecret, readSiteSettings, readToken } from "../site/read-settings.ts";
+import { formatClientSecrets, readClientSecrets, requireSameSecrets } from "../site/client-secrets.ts";
+import { readSiteSettings, readToken } from "../site/read-settings.ts";
 import { resolveConfig } from "../site/resolve-config.ts";
 import { exchangeFiles, nameFile } from "../site/shared-files.ts";
 import { formatConfig, parseConfig, SettingError, type SiteConfig } from "../site/site-config.ts";
@@ -24,7 +25,7 @@ import { loadNetwork, PRESETS } from "../site/site-network.ts";
 import { updateWalletDescription } from "../site/wallet-description.ts";
 import { type AuthorityOptions, planAuthority } from "./authority.ts";
 import { chooseAddresses } from "./choose-addresses.ts";
-import { describeConflict, rejectFlag, requireSameSettings, shortenPaths } from "./config-flags.ts";
+import { rejectFlag, requireSameSettings, shortenPaths } from "./config-flags.ts";
 import { type DatabaseOptions, readDatabaseOption } from "./database-file.ts";
 import { findNetwork, type NetworkOptions, planAttestation } from "./find-network.ts";
 import { createFiles, type NewFile } from "./new-files.ts";
@@ -57,8 +58,7 @@ async function checkSite(options: InitOptions, files: SiteFiles): Promise<string
   checkIdentity(files, options.url, network);
   const { network: _, clientSecretFile, ...flags } = options;
   requireSameSettings(flags, site);
-  if (clientSecretFile !== undefined && readClientSecret(clientSecretFile, files) !== site.clientSecret)
-    throw new SettingError("clientSecretFile", describeConflict(files));
+  if (clientSecretFile !== undefined) requireSameSecrets(clientSecretFile, files, site.clientSecrets);
   const isChanged = compareNetwork(network, site.network, files);
   resolveConfig(parseConfig(readTextFile(files.config), files.config), network, files);
   createFiles([...planAuthority(files, options, false), ...planAttestation(network, options, files)]);
@@ -93,7 +93,10 @@ async function createSite(options: InitOptions, files: SiteFiles): Promise<strin
   if (isNew) planned.unshift([files.unfinishedInit, ""]);
   if (!isPreset) planned.push([files.network, formatNetwork(network)]);
   if (options.clientSecretFile !== undefined)
-    planned.push([files.clientSecret, readClientSecret(options.clientSecretFile, files)]);
+    planned.push([
+      files.clientSecret,
+      formatClientSecrets(readClientSecrets(options.clientSecretFile, files)),
+    ]);
 
   await using database =
     config.database === undefined

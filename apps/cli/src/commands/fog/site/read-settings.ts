@@ -2,9 +2,10 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../../../core/cli-error.ts";
-import { findFile, resolveConfig } from "./resolve-config.ts";
+import { readClientSecrets } from "./client-secrets.ts";
+import { resolveConfig } from "./resolve-config.ts";
 import { parseConfig, rejectInFile, SettingError } from "./site-config.ts";
-import { listSiteFiles, type SiteFiles } from "./site-files.ts";
+import { listSiteFiles } from "./site-files.ts";
 import { checkIdentity } from "./site-identity.ts";
 import { loadNetwork } from "./site-network.ts";
 import type { SiteSettings } from "./site-settings.ts";
@@ -29,7 +30,7 @@ export async function readSiteSettings(directory: string): Promise<SiteSettings>
     return {
       ...resolveConfig(config, network, files),
       ...(database !== undefined && { database: { url: database, token: readToken(files.token) } }),
-      ...(clientSecretFile !== undefined && { clientSecret: readClientSecret(clientSecretFile, files) }),
+      ...(clientSecretFile !== undefined && { clientSecrets: readClientSecrets(clientSecretFile, files) }),
     };
   } catch (error) {
     if (error instanceof SettingError) rejectInFile(error, toml, files.config);
@@ -48,11 +49,4 @@ export function parseToken(text: string, source: string): string {
   throw new CliError(`${source} is missing or is not a token of 64 hex digits`, {
     advice: "copy the file named token from another host's directory or from a backup",
   });
-}
-
-/** Returns the secret of client tokens in hex. @throws SettingError */
-export function readClientSecret(path: string, files: SiteFiles): string {
-  const secret = readTextFile(findFile("clientSecretFile", path, files)).trim();
-  if (SECRET.test(secret)) return secret;
-  throw new SettingError("clientSecretFile", "must name a file that contains 64 random hex digits");
 }

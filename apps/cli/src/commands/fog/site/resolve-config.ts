@@ -18,7 +18,7 @@ export function resolveConfig(
   config: SiteConfig,
   network: Network,
   files: SiteFiles,
-): Omit<SiteSettings, "database" | "clientSecret"> {
+): Omit<SiteSettings, "database" | "clientSecrets"> {
   checkDatabase(config, network);
   const { listen, admin, peerAddress } = readAddresses(config);
   if (admin.port === listen.port) throw new SettingError("admin", "must have a different port than listen");

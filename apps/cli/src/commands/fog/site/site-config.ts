@@ -66,7 +66,7 @@ const COMMENTS: Optional<Setting> = {
   tlsCertificate: "The public port's PEM files, which are reloaded when they change.",
   archives: "The block archives, which replace those in the network's description.",
   corsOrigins: "The web origins that may call the public port.",
-  clientSecretFile: "Wallets need a token that is derived from this secret.",
+  clientSecretFile: "Wallets need a token that is derived from one of the secrets in this file.",
 };
 
 const schema = mapped(

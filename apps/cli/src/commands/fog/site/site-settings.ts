@@ -1,3 +1,4 @@
+import type { ClientSecrets } from "@mobilecoin-ts/fog-site/internal";
 import type { FogProgram } from "@mobilecoin-ts/fog-site/internal/planning";
 import type { CorsPolicy, TlsFiles } from "@mobilecoin-ts/service";
 import type { EnclaveOptions } from "../../../server/enclave-options.ts";
@@ -22,8 +23,8 @@ export interface SiteSettings {
   /** The private address, as `host:port`. It also identifies this host. */
   readonly peerAddress: string;
   readonly cors: CorsPolicy;
-  /** The secret of client tokens in hex, if wallets must authenticate. */
-  readonly clientSecret?: string;
+  /** It is present if wallets must authenticate. */
+  readonly clientSecrets?: ClientSecrets;
   /** The PostgreSQL URL and the site's token. A trial has neither. */
   readonly database?: { readonly url: string; readonly token: string };
   readonly chain: {

@@ -6,6 +6,8 @@ import { type HostResult, THIS_HOST } from "./check-host.ts";
 import { listReports } from "./check-impairments.ts";
 import type { Answer } from "./site-status.ts";
 
+const NOT_COVERED = "this does not cover losing the database or the load balancer, even if it runs on a host";
+
 /** Returns whether every ingress key has a backup on another host. Records unscanned keys, and missing hosts that are needed. */
 export function checkFailover(findings: Findings, host: HostResult, isTrial: boolean): Answer {
   const {
@@ -48,7 +50,7 @@ export function checkFailover(findings: Findings, host: HostResult, isTrial: boo
       ({ scanning, backups }) => `${backups.join(" or ")} can take over from ${scanning.join(" and ")}`,
     );
     const absences = missing.map(({ address }) => `${address} is offline`);
-    return { ok: true, detail: [...new Set(plans), ...absences].join("; ") };
+    return { ok: true, detail: [...new Set(plans), ...absences, NOT_COVERED].join("; ") };
   }
 
   for (const { address, isRunning } of missing) {

@@ -1,4 +1,5 @@
 /** Combines doctor's checks of a host and of its public URL. A positive answer always rests on a real request. */
+import { existsSync } from "node:fs";
 import type { KeyStatus } from "@mobilecoin-ts/fog-site/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { MAX_LAG } from "../../../health/conditions.ts";
@@ -12,6 +13,7 @@ import { checkHeight } from "../../doctor/compare-heights.ts";
 import { type CodedFinding, Findings } from "../../doctor/findings.ts";
 import { adviseHost } from "../../doctor/host-advice.ts";
 import type { CheckedServer, NetworkCheck } from "../../doctor/network-step.ts";
+import { TOKEN_REJECTED } from "../../doctor/report-failure.ts";
 import type { ServerResult } from "../../doctor/server-check.ts";
 import type { SiteSettings } from "../site/site-settings.ts";
 import { checkClock } from "./check-clocks.ts";
@@ -25,10 +27,16 @@ import type { Answer, SiteStatus } from "./site-status.ts";
 type NodesResult = Pick<ServerResult, "state"> & { readonly hasNodes: boolean };
 type Result = HostResult | CheckedServer | NodesResult;
 
+interface SiteResult {
+  readonly status: SiteStatus;
+  /** Whether the check of view or ledger failed because of its client token. */
+  readonly isTokenRejected: boolean;
+}
+
 const NO_NODES = "no node responds, so the chain's height is unknown";
 
 /** Returns the status of a Fog as one host sees it. Failures become findings. */
-export async function checkSite(site: SiteSettings, check: NetworkCheck): Promise<SiteStatus> {
+export async function checkSite(site: SiteSettings, check: NetworkCheck): Promise<SiteResult> {
   const uris = [
     new ServiceUri("fogReport", site.url),
     ...check.network.fogView.map((uri) => new ServiceUri("fogView", uri)),
@@ -51,7 +59,7 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
   const { samples = [] } = host.state;
   for (const [about, own] of Map.groupBy(
     matches.get(results.indexOf(host)) ?? [],
-    ({ labels }) => labels.job ?? THIS_HOST,
+    ({ condition, labels }) => condition.sharedSubject ?? labels.job ?? THIS_HOST,
   )) {
     const state = { samples: samples.filter(({ labels }) => labels.job === about) };
     reportMatches({ findings: host.findings, about, state }, own);
@@ -89,7 +97,7 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
   const failover = checkFailover(findings, host, site.database === undefined);
   const syncAnswer = qualifyAnswer(sync, impaired);
   findings.redact((message) => check.secrets?.hide(message) ?? message);
-  return {
+  const status: SiteStatus = {
     ok: findings.isHealthy,
     url: site.url,
     // Reports come from the database, so a host without new blocks still serves valid ones.
@@ -104,7 +112,16 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
     usage: listUsage(samples),
     reloads: host.reloads ?? [],
     findings: findings.toReport().findings,
+    notes: listNotes(site),
   };
+  return { status, isTokenRejected: wallet.all.some(({ what }) => what.includes(TOKEN_REJECTED)) };
+}
+
+function listNotes({ files: { rootKey } }: SiteSettings): string[] {
+  if (!existsSync(rootKey)) return [];
+  return [
+    `the root key is on this host, and no backup has it; move ${rootKey} to offline storage, because mobilecoin fog renew needs it every year`,
+  ];
 }
 
 /** Returns the network's height, which a host whose ledger sync has stopped does not know. */

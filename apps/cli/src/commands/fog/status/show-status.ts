@@ -17,14 +17,22 @@ const USERNAME = "fog-status";
 export async function showStatus(directory: string, terminal: Terminal, asJson: boolean): Promise<boolean> {
   const site = await readSiteSettings(directory);
   return interruptible("repeat the command to see the status", async (signal) => {
-    const status = await checkSite(site, {
-      network: readWalletNetwork(site),
-      chainId: site.chain.id,
-      timeoutMs: DEFAULT_TIMEOUT_SECONDS * 1000,
-      secrets: new Secrets(),
-      steps: { finished: 0, running: new Set() },
-      signal,
-    });
+    const check = (secret: string | undefined) =>
+      checkSite(site, {
+        network: readWalletNetwork(site, secret),
+        chainId: site.chain.id,
+        timeoutMs: DEFAULT_TIMEOUT_SECONDS * 1000,
+        secrets: new Secrets(),
+        steps: { finished: 0, running: new Set() },
+        signal,
+      });
+    const [secret, otherSecret] = site.clientSecrets ?? [];
+    let { status, isTokenRejected } = await check(secret);
+    // While a secret is being replaced, the public URL can lead to a host that has only one of the two.
+    if (otherSecret !== undefined && (isTokenRejected || status.sync.ok === false)) {
+      const retry = await check(otherSecret);
+      if (!retry.isTokenRejected) status = retry.status;
+    }
     signal.throwIfAborted();
     if (asJson) printJson(terminal, status);
     else for (const line of formatStatus(status)) printLine(terminal, line);
@@ -33,7 +41,7 @@ export async function showStatus(directory: string, terminal: Terminal, asJson: 
 }
 
 /** Returns the network as wallets know it, with a client token if this Fog requires one. */
-function readWalletNetwork({ files, clientSecret }: SiteSettings): Network {
+function readWalletNetwork({ files }: SiteSettings, clientSecret: string | undefined): Network {
   const { network } = readNetworkFile(files.wallets);
   if (clientSecret === undefined) return network;
   const token = authToken(hexToBytes(clientSecret), USERNAME, BigInt(Math.floor(Date.now() / 1000)));

@@ -22,11 +22,13 @@ export interface SiteStatus {
   /** The parts that will restart to grow, with the estimated days until then. */
   readonly reloads: readonly { readonly part: string; readonly days: number }[];
   readonly findings: readonly Finding[];
+  /** Reminders that do not affect `ok`. */
+  readonly notes: readonly string[];
 }
 
 /** Returns the lines of the screen. */
 export function formatStatus(status: SiteStatus): string[] {
-  const { ok, url, payments, sync, failover, rotation, expiries, usage, reloads, findings } = status;
+  const { ok, url, payments, sync, failover, rotation, expiries, usage, reloads, findings, notes } = status;
   const dates = expiries.map(({ name, expiresAt }) => `${expiresAt.slice(0, 10)}: ${name}`);
   const shares = usage.map(({ name, usedShare }) => `${name} ${Math.floor(usedShare * 100)}%`);
   const rows = [
@@ -43,6 +45,7 @@ export function formatStatus(status: SiteStatus): string[] {
     "",
     ...tableLines(rows),
     "",
+    ...notes.map((note) => `note: ${note}`),
     ...findings.map(formatFinding),
     ...(ok ? ["No problem found."] : []),
   ];

@@ -1,0 +1,97 @@
+/** Runs a Fog host with two token secrets, on a database whose WAL archiving fails and recovers. */
+import { execFileSync } from "node:child_process";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";
+import { expect, test } from "vitest";
+import { prepareSite } from "../../apps/cli/src/commands/fog/testing/site-fixture.ts";
+import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { TestChain } from "../../packages/fog/ingest/src/testing/test-chain.ts";
+import { serveNode } from "../../packages/node/ledger-sync/src/testing/node-server.ts";
+import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { serveLedgerArchive } from "../../testkit/ledger/serve-archive.ts";
+import {
+  hasPostgres,
+  postgresProgram,
+  temporaryPostgres,
+} from "../../testkit/postgres/temporary-postgres.ts";
+
+const OLD = "a1".repeat(32);
+const NEW = "b2".repeat(32);
+const UNKNOWN = "c3".repeat(32);
+
+test.skipIf(!hasPostgres())("a host accepts two secrets, and its status reports backups", async () => {
+  const [port = 0, listen, admin, peer] = await freePorts(4);
+  using postgres = temporaryPostgres(undefined, { port, settings: ["fsync = off", "archive_mode = on"] });
+  const { parent, options, files } = await prepareSite();
+  await using chain = new TestChain(join(parent, "chain"));
+  chain.addEmpty(2);
+  const blocks = [0n, 1n, 2n].map((index) => chain.ledger.blockData(index));
+  await using node = await serveNode(blocks, { responderId: "node:8443", publicKey: new Uint8Array(32) });
+  await using archive = await serveLedgerArchive(() => chain.ledger);
+  const network = parseNetwork(readFileSync(options.network, "utf8"));
+  const consensus = [`insecure-mc://127.0.0.1:${node.port}/`];
+  const archives = [`http://${archive.address}/`];
+  writeFileSync(options.network, formatNetwork({ ...network, consensus, archives }));
+
+  const secretFile = join(parent, "secrets");
+  const init = (...secrets: string[]) => {
+    writeFileSync(secretFile, secrets.join("\r\n"));
+    return mobilecoinHere([
+      ...["fog", "init", "--dir", options.dir, "--client-secret-file", secretFile],
+      ...["--network", options.network, "--development-root", options.developmentRoot],
+      ...["--url", `insecure-fog://localhost:${listen}`, "--database", postgres.url],
+      ...["--admin", `127.0.0.1:${admin}`, "--peer-address", `127.0.0.1:${peer}`],
+    ]);
+  };
+  expect(await init(OLD, NEW)).toMatchObject({ status: 0 });
+  expect(await init(NEW, OLD)).toMatchObject({ status: 0 });
+  expect(await init(NEW)).toMatchObject({ status: 2, err: expect.stringContaining("init never changes") });
+  expect(readFileSync(files.clientSecret, "utf8")).toBe(`${OLD}\n${NEW}\n`);
+
+  const second = join(parent, "second");
+  const address = "127.0.0.1:1";
+  const words = ["--database", postgres.url, "--token-file", files.token, "--peer-address", address];
+  expect(await mobilecoinHere(["fog", "join", "--dir", second, ...words])).toMatchObject({ status: 0 });
+  expect(readFileSync(join(second, "client-secret"))).toEqual(readFileSync(files.clientSecret));
+  expect(await mobilecoinHere(["fog", "remove-host", address, "--dir", options.dir])).toMatchObject({
+    status: 0,
+  });
+
+  await using _host = startMobilecoin(["fog", "run", "--dir", options.dir]);
+  const readStatus = () => mobilecoinHere(["fog", "status", "--dir", options.dir]);
+  const waitForStatus = (status: number) =>
+    expect.poll(readStatus, { interval: 1_000 }).toMatchObject({ status });
+  await waitForStatus(0);
+  expect((await readStatus()).out).toMatch(/^note: the root key .* no backup has it.*No problem found/ms);
+  rmSync(files.rootKey);
+  expect((await readStatus()).out).not.toContain("root key");
+
+  // The running host keeps its secrets, so the file now selects only the tokens that the status sends.
+  for (const [secrets, answer] of [
+    [[UNKNOWN], "no"],
+    [[NEW], "yes"],
+    [[UNKNOWN, OLD], "yes"],
+    [[OLD, UNKNOWN], "yes"],
+  ] as const) {
+    writeFileSync(files.clientSecret, secrets.join("\n"));
+    const { status, out } = await readStatus();
+    expect(out).toMatch(new RegExp(`Users can sync +${answer}`));
+    expect(status).toBe(answer === "yes" ? 0 : 3);
+  }
+
+  const archiveWith = (command: string) =>
+    execFileSync(postgresProgram("psql"), [postgres.url], {
+      input: `ALTER SYSTEM SET archive_command = '${command}'; SELECT pg_reload_conf(); SELECT pg_switch_wal();`,
+    });
+  archiveWith("false");
+  await waitForStatus(3);
+  const { out } = await readStatus();
+  expect(out.match(/^problem: .*/gm)).toEqual([
+    expect.stringContaining("database: WAL archiving is failing"),
+  ]);
+  expect(out).toMatch(/Users can be paid +yes.*Users can sync +yes/s);
+  expect((await fetch(`http://127.0.0.1:${listen}/health`)).status).toBe(200);
+  archiveWith("true");
+  await waitForStatus(0);
+});
