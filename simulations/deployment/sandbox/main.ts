@@ -1,17 +1,23 @@
 /** The first process of the sandbox. It runs one scenario, and stops at the first check that fails. */
 import { kubernetesScenario } from "../kubernetes/scenario.ts";
+import { HANDOVER } from "../playbook/handover.ts";
+import { playbookScenario } from "../playbook/scenario.ts";
 import { check } from "../results.ts";
 import { systemdScenario } from "../systemd/scenario.ts";
 import { Sandbox } from "./sandbox.ts";
 
-const [name = "", deploy = "", directory = ""] = process.argv.slice(2);
+const [name = "", deploy = "", directory = "", input = ""] = process.argv.slice(2);
 const print = (line: string) => process.stdout.write(`${line}\n`);
 // Do not outlive a launcher that was killed.
 process.stdin.on("end", () => process.exit(1)).resume();
 
 const sandbox = new Sandbox(name, deploy, directory);
 const scenario = name === "kubernetes" ? kubernetesScenario : systemdScenario;
-for (const [title, run] of scenario(sandbox)) {
+const checks =
+  name === "playbook"
+    ? await playbookScenario(sandbox, HANDOVER.parse(JSON.parse(input)))
+    : scenario(sandbox);
+for (const [title, run] of checks) {
   if (!(await check(`${name}: ${title}`, () => sandbox.supervise(run), print))) process.exit(1);
 }
 process.exit(0);

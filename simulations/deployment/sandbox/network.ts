@@ -36,9 +36,10 @@ export class Network {
     return address;
   }
 
-  /** Creates a host and connects it to the bridge. */
-  async addHost(): Promise<Host> {
+  /** Creates a host, and connects it to the bridge. The names resolve to its address. */
+  async addHost(names: readonly string[] = []): Promise<Host> {
     const address = this.#newAddress();
+    if (names.length > 0) appendFileSync(this.hostsFile, `${address} ${names.join(" ")}\n`);
     const device = `host${this.#addresses}`;
     const pause = spawn("unshare", ["--net", "--pid", "--fork", "sh", "-c", "echo; exec sleep infinity"]);
     await once(pause.stdout, "data");

@@ -47,13 +47,13 @@ export class Sandbox {
     process.stdout.write(`  ${Math.round(process.uptime())} s: ${text}\n`);
   }
 
-  /** Runs a check. Throws if the check throws or hangs, or if `fail` is called. */
-  async supervise(run: () => unknown): Promise<void> {
+  /** Runs a check, and returns its result. Throws if the check throws or hangs, or if `fail` is called. */
+  async supervise<T>(run: () => T | Promise<T>): Promise<T> {
     const timer = setTimeout(() => {
       const reasons = [`timed out after ${CHECK_TIMEOUT_MINUTES} minutes`, ...this.#waiting.values()];
       this.fail(new Error(reasons.join("\n")));
     }, CHECK_TIMEOUT_MINUTES * 60_000);
-    await Promise.race([this.#failure.promise, run()]).finally(() => clearTimeout(timer));
+    return await Promise.race([this.#failure.promise, run()]).finally(() => clearTimeout(timer));
   }
 
   /** Retries a function until it no longer throws, and returns its result. Reports a long wait with its last error. */

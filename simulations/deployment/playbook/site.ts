@@ -1,0 +1,126 @@
+/** Everything that an operator has before the playbook's first run. This process is the operator's computer. */
+import { execFileSync } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { setDefaultCACertificates } from "node:tls";
+import { stringify } from "yaml";
+import type { Sandbox } from "../sandbox/sandbox.ts";
+import type { Handover } from "./handover.ts";
+import { Machine, STORAGE_MOUNT } from "./machine.ts";
+import { type PrivateNetwork, startPrivateNetwork } from "./private-network.ts";
+import { relay } from "./relay.ts";
+
+const DOMAIN = "fog.example.com";
+
+export interface Site {
+  /** The operator's directory, with `inventory.yaml`, the unpacked `package`, and the received alerts in `alerts.log`. */
+  readonly directory: string;
+  /** The environment of the operator's commands. */
+  readonly environment: Readonly<Record<string, string>>;
+  readonly first: Machine;
+  readonly second: Machine;
+  readonly storage: string;
+  readonly network: PrivateNetwork;
+  /** The secret path of the alert webhook's URL. */
+  readonly webhookSecret: string;
+}
+
+/** Boots two blank machines, starts the services around them, and writes the inventory. */
+export async function createSite(sandbox: Sandbox, handover: Handover): Promise<Site> {
+  const directory = join(handover.directory, "operator");
+  const storage = join(handover.directory, "storage");
+  for (const path of [directory, storage]) mkdirSync(path);
+  execFileSync("tar", ["-xzf", handover.tarball], { cwd: directory });
+  const publicKey = configureSsh(directory);
+  createCertificates(directory);
+
+  for (const [host, registries = []] of Object.entries(
+    Object.groupBy(handover.registries, ({ host }) => host),
+  )) {
+    const address = sandbox.network.addLocalAddress([host]);
+    const sockets = new Map(registries.map(({ port, socket }) => [port, socket]));
+    for (const [port, path] of sockets) await relay({ host: address, port }, { path });
+  }
+  const webhookSecret = randomUUID();
+  const webhook = await startWebhook(sandbox, webhookSecret, join(directory, "alerts.log"));
+  const network = await startPrivateNetwork(sandbox, directory);
+
+  const addMachine = async (name: string, ...aliases: string[]) => {
+    const host = await sandbox.network.addHost([name, ...aliases]);
+    return new Machine(sandbox, handover, { name, host, storage, publicKey });
+  };
+  const first = await addMachine("first", DOMAIN);
+  const second = await addMachine("second");
+  await Promise.all([first.boot(), second.boot()]);
+
+  const describe = ({ address }: Machine) => ({ ansible_host: address, fog_private_address: address });
+  const vars = {
+    ansible_user: "root",
+    fog_domain: DOMAIN,
+    fog_package: handover.tarball,
+    fog_network: network.description,
+    fog_backup_storage: STORAGE_MOUNT,
+    fog_alert_webhook: webhook,
+    fog_require_tokens: false,
+    fog_archives: [network.archiveUrl],
+    fog_development_root: network.developmentRoot,
+    fog_tls_certificate: join(directory, "fullchain.pem"),
+    fog_tls_key: join(directory, "privkey.pem"),
+    fog_tls_ca: join(directory, "ca.pem"),
+    fog_install_node: false,
+  };
+  const hosts = { first: describe(first), second: describe(second) };
+  writeFileSync(join(directory, "inventory.yaml"), stringify({ all: { hosts, vars } }));
+
+  const environment = {
+    HOME: directory,
+    LC_ALL: "C.UTF-8",
+    // Concurrent runs use the same addresses, so they must not share Ansible's SSH connections.
+    ANSIBLE_SSH_CONTROL_PATH_DIR: sandbox.newDirectory(),
+    ANSIBLE_REMOTE_TMP: "/root/.ansible/tmp",
+    NODE_EXTRA_CA_CERTS: vars.fog_tls_ca,
+  };
+  return { directory, environment, first, second, storage, network, webhookSecret };
+}
+
+/** Creates a key, makes SSH use it inside the sandbox, and returns the public key's file. */
+function configureSsh(directory: string): string {
+  const key = join(directory, "ssh-key");
+  execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", key]);
+  const settings = [
+    `IdentityFile ${key}`,
+    "IdentitiesOnly yes",
+    "BatchMode yes",
+    "StrictHostKeyChecking no",
+    "UserKnownHostsFile /dev/null",
+    "LogLevel ERROR",
+  ];
+  writeFileSync(join(directory, "ssh_config"), `${settings.join("\n")}\n`);
+  execFileSync("mount", ["--bind", join(directory, "ssh_config"), "/etc/ssh/ssh_config"]);
+  return `${key}.pub`;
+}
+
+/** Creates a CA and the domain's certificate, and makes this process trust only that CA. */
+function createCertificates(directory: string): void {
+  const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90";
+  const openssl = (flags: string) =>
+    execFileSync("openssl", `${request} ${flags}`.split(/\s+/), { cwd: directory, stdio: "pipe" });
+  openssl("-subj /CN=test-ca -keyout ca.key -out ca.pem");
+  openssl(`-subj /CN=${DOMAIN} -keyout privkey.pem -out fullchain.pem -CA ca.pem -CAkey ca.key
+    -addext subjectAltName=DNS:${DOMAIN} -addext basicConstraints=CA:FALSE`);
+  setDefaultCACertificates([readFileSync(join(directory, "ca.pem"), "utf8")]);
+}
+
+/** Starts a server that appends each notification to `file`, and returns its URL. */
+async function startWebhook(sandbox: Sandbox, secret: string, file: string): Promise<string> {
+  writeFileSync(file, "");
+  const server = createServer((request, response) => {
+    if (request.url !== `/${secret}`) return void response.writeHead(404).end();
+    request.on("data", (chunk: Buffer) => appendFileSync(file, chunk)).on("end", () => response.end());
+  });
+  await once(server.listen(80, sandbox.network.addLocalAddress(["pager.example.com"])), "listening");
+  return `http://pager.example.com/${secret}`;
+}
