@@ -40,13 +40,23 @@ test.skipIf(!hasDebianBackupTools())("the database accepts Fog only with TLS and
     .replaceAll(/\/etc\/(?=mobilecoin|systemd)/g, `${cluster.directory}/`);
   writeFileSync(join(cluster.directory, "create-database.sh"), script);
   const create = () =>
-    cluster.run(`FIRST=${SETTINGS.FIRST} SECOND=${SETTINGS.SECOND} sh create-database.sh > /dev/null
+    cluster.run(`MC_FOG_DIR=host FIRST=${SETTINGS.FIRST} SECOND=${SETTINGS.SECOND} sh create-database.sh > /dev/null
       cat mobilecoin/database.url`);
 
   // Debian's default rules admit any role from loopback, which stands in for the private network here.
   await cluster.run("dropuser fog; sed -i '/^host /d' etc/*/main/pg_hba.conf");
   const url = await create();
   expect(await create()).toBe(url);
+
+  // A restored machine has PostgreSQL's files and the host's directory, but may have nothing else.
+  const readKey = () => cluster.run("cat etc/*/main/fog.key");
+  const key = await readKey();
+  await cluster.run("rm -r mobilecoin");
+  await expect(create()).rejects.toThrow("already has a password");
+  await cluster.run(`mkdir host; echo 'database = "${url}"' > host/fog.toml`);
+  expect([await create(), await readKey()]).toEqual([url, key]);
+  await cluster.run("sed -i 's/@/0@/' mobilecoin/database.url");
+  await create();
   await cluster.run("pg_ctlcluster $(ls etc) main restart");
 
   await using database = RecoveryDatabase.onServer({ url, writable: true });

@@ -16,7 +16,7 @@ fog_wants_rebuild: "{{ fog_rebuild | default(false) | bool }}"
 
 # The number of outputs for which new enclaves are signed, and the enclave memory that they need.
 fog_signed_outputs: 12582912
-fog_enclave_memory_bytes: 42949672960
+fog_enclave_memory_bytes: 51539607552
 # The ordinary memory for the processes and PostgreSQL. A host with simulated enclaves also checks that its maps fit.
 fog_memory_bytes: 3500000000
 
