@@ -13,7 +13,7 @@ import { Machine, STORAGE_MOUNT } from "./machine.ts";
 import { type PrivateNetwork, startPrivateNetwork } from "./private-network.ts";
 import { relay } from "./relay.ts";
 
-const DOMAIN = "fog.example.com";
+const DOMAIN = "fog.test";
 
 export interface Site {
   /** The operator's directory, with `inventory.yaml`, the unpacked `package`, and the received alerts in `alerts.log`. */
@@ -121,6 +121,6 @@ async function startWebhook(sandbox: Sandbox, secret: string, file: string): Pro
     if (request.url !== `/${secret}`) return void response.writeHead(404).end();
     request.on("data", (chunk: Buffer) => appendFileSync(file, chunk)).on("end", () => response.end());
   });
-  await once(server.listen(80, sandbox.network.addLocalAddress(["pager.example.com"])), "listening");
-  return `http://pager.example.com/${secret}`;
+  await once(server.listen(80, sandbox.network.addLocalAddress(["pager.test"])), "listening");
+  return `http://pager.test/${secret}`;
 }
