@@ -4,6 +4,7 @@ import { CliError } from "../../core/cli-error.ts";
 import { logOption } from "../../options/environment.ts";
 import { examples, parseBlockIndex } from "../../options/shared-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
+import { addBackupCommands } from "./backup/commands.ts";
 import { type DirectoryOptions, directoryOption } from "./directory-option.ts";
 import { addInitCommand, addJoinCommand, addRenewCommand } from "./setup/commands.ts";
 import { addStatusCommand } from "./status/command.ts";
@@ -71,6 +72,7 @@ export function addFogCommands(program: Command, context: CommandContext): void 
       ).catch(explain);
     });
   addRenewCommand(fog, context);
+  addBackupCommands(fog, context);
 
   // Only a child of `run` has a channel to its parent.
   if (process.send === undefined) return;

@@ -27,13 +27,13 @@ function describeNextSteps({ files, url, listen, admin, peerAddress, database }:
   Public port    ${formatAddress(listen)}
   Admin port     ${formatAddress(admin)}${database === undefined ? "" : `\n  Private port   ${peerAddress}`}`,
     database === undefined
-      ? "This is a trial with an embedded database, so it cannot have a second host. To back it up, stop it and copy the directory."
-      : `Back up the PostgreSQL database continuously. Back up this directory, except data/, after the first start and each rotation.
+      ? "This is a trial with an embedded database, so it cannot have a second host. Back it up with mobilecoin fog backup-host FILE."
+      : `Back up the PostgreSQL database continuously. After the first start and each rotation, run mobilecoin fog backup-host FILE.
 Keep ${files.token} secret, and store a copy elsewhere. Every new or replacement host needs it for mobilecoin fog join.`,
   ];
   if (existsSync(files.rootKey)) {
     paragraphs.push(`Before you have real users, copy ${files.rootKey} to two offline drives, and delete it here.
-It cannot be replaced, and you need it only once a year: mobilecoin fog renew --root-key FILE`);
+No backup has it, it cannot be replaced, and you need it only once a year: mobilecoin fog renew --root-key FILE`);
   }
   if (useTls && listen.tls === undefined) {
     paragraphs.push(`The public port has no TLS certificate, so run Caddy in front of it with this Caddyfile:
