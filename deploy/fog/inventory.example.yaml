@@ -12,18 +12,19 @@ all:
   vars:
     ansible_user: root
 
-    # The domain becomes a permanent part of your users' addresses.
-    fog_domain: fog.example.com
-    fog_package: /home/operator/mobilecoin-ts-VERSION.tgz
+    # Your domain, such as fog.example.com. It becomes a permanent part of your users' addresses.
+    fog_domain:
+    # The release's package, such as /home/operator/mobilecoin-ts-VERSION.tgz.
+    fog_package:
     # mainnet, testnet, or the path of a private network's description.
     fog_network: mainnet
-    # Your provider's cache of Intel's SGX certificates.
-    fog_pccs_url: https://pccs.example.com/
+    # The URL of your provider's PCCS, which caches Intel's SGX certificates, such as https://pccs.example.com/.
+    fog_pccs_url:
     # The directory at which both machines have mounted storage from another site.
     fog_backup_storage: /mnt/fog-backup
-    # Alertmanager posts each alert to this URL.
-    fog_alert_webhook: https://pager.example.com/hook
-    # Required: true if wallets need a token from your backend, or false if anyone may use this Fog.
+    # The URL to which Alertmanager posts each alert, such as https://pager.example.com/hook.
+    fog_alert_webhook:
+    # true if wallets need a token from your backend, or false if anyone may use this Fog.
     fog_require_tokens:
 
     # A private network needs the URLs of its block archives, unless its description lists them.

@@ -12,7 +12,7 @@
       holds: "{{ fog_private_address | default('') | string is match('[0-9]{1,3}([.][0-9]{1,3}){3}$') }}"
       problem: Set fog_private_address to this machine's private IPv4 address.
     - setting: fog_domain
-      holds: "{{ fog_domain | default('') | string is match('[a-z0-9-]+([.][a-z0-9-]+)+$') and fog_domain != 'fog.example.com' }}"
+      holds: "{{ fog_domain | default('') | string is match('[a-z0-9-]+([.][a-z0-9-]+)+$') }}"
       problem: Set fog_domain to your domain, in lowercase, and without a scheme or a port.
     - setting: fog_package
       holds: "{{ fog_package | default('') | string is abs and fog_package is file }}"
@@ -24,13 +24,13 @@
       holds: "{{ fog_backup_storage | default('') | string is match('/.') }}"
       problem: Set fog_backup_storage to the directory at which the backup storage is mounted.
     - setting: fog_alert_webhook
-      holds: "{{ fog_alert_webhook | default('') | string is match('https?://[^ ]+$') and 'pager.example.com' not in fog_alert_webhook }}"
+      holds: "{{ fog_alert_webhook | default('') | string is match('https?://[^ ]+$') }}"
       problem: Set fog_alert_webhook to the URL that should receive alerts.
     - setting: fog_require_tokens
       holds: "{{ fog_require_tokens | default('') is boolean }}"
       problem: Set fog_require_tokens to true if wallets need a token from your backend, or to false if anyone may use this Fog.
     - setting: fog_pccs_url
-      holds: "{{ not fog_uses_sgx or (fog_pccs_url | default('') | string is match('https?://') and 'pccs.example.com' not in fog_pccs_url) }}"
+      holds: "{{ not fog_uses_sgx or fog_pccs_url | default('') | string is match('https?://') }}"
       problem: Set fog_pccs_url to the URL of your provider's PCCS.
     - setting: fog_archives
       holds: "{{ fog_archives | default(['']) | type_debug in ['list', 'AnsibleSequence'] and fog_archives | default(['']) | length > 0 }}"
