@@ -31,6 +31,7 @@ test("a backup has every file that fog.toml names, and GNU tar can read it", asy
   write(join(files.directory, "blocks/0.pb"), "blocks");
   write(join(files.database, "unused"), "an earlier trial");
   write(join(parent, "etc/enclaves/unrelated"), "");
+  write(join(files.directory, "schlüssel 鍵.txt"), "a note");
   await backUpHost(backup, files.directory);
 
   expect(statSync(backup).mode & 0o777).toBe(0o600);
@@ -42,6 +43,8 @@ test("a backup has every file that fog.toml names, and GNU tar can read it", asy
   const before = readFileSync(backup);
   rmSync(join(parent, "etc/enclaves/lib/node"));
   await expect(backUpHost(backup, files.directory)).rejects.toThrow("lib/node, which is missing");
+  write(files.config, `tls_key = "external/tls.key"\nnetwork = "testnet"\nurl = "fog://fog.example"`);
+  await expect(backUpHost(backup, files.directory)).rejects.toThrow("reserves the name external");
   expect(readFileSync(backup)).toEqual(before);
 });
 

@@ -10,7 +10,7 @@ import { SOURCE_LOCK_FILE } from "../../enclave/lock-files.ts";
 import type { SiteConfig } from "../site/site-config.ts";
 import { listSiteFiles, type SiteFiles } from "../site/site-files.ts";
 import { type Entries, formatArchive, LOCK, looksLikeBackup, readArchive, readConfig } from "./archive.ts";
-import { locateEntry, nameEntry } from "./entry-paths.ts";
+import { isWithin, locateEntry, nameEntry } from "./entry-paths.ts";
 import { countPemBlocks, findOfflineKey, hasEncryptedKey } from "./offline-keys.ts";
 import { type HostSnapshot, readHost, resolveLinks } from "./read-host.ts";
 
@@ -60,7 +60,7 @@ function omitOfflineKeys(
   for (const [name, { bytes }] of entries) {
     if (bytes === undefined) continue;
     const path = locateEntry(files.directory, name);
-    const isRequired = required.has(name);
+    const isRequired = required.some((other) => isWithin(other, path));
     const isRootKeyFile = path === files.rootKey;
     const key = isRootKeyFile ? "the root key" : findOfflineKey(bytes, root);
     if (key !== undefined && (isRequired || (!isRootKeyFile && countPemBlocks(bytes) > 1)))

@@ -25,8 +25,8 @@ const DISK: FileSource = {
 export interface HostSnapshot {
   readonly config: SiteConfig;
   readonly entries: Map<string, Entry>;
-  /** The names of the entries without which the host cannot start. */
-  readonly required: ReadonlySet<string>;
+  /** The paths of the files and directories without which the host cannot start. */
+  readonly required: readonly string[];
   readonly invalidManifests: readonly string[];
 }
 
@@ -102,6 +102,13 @@ function readOnce(files: SiteFiles, excluded: readonly string[], accounts: Accou
   add(directory, []);
   const trial = config.database === undefined && existsSync(files.database) ? [files.database] : [];
   for (const path of [...required, ...named.optional, ...trial]) {
+    if (isWithin(join(directory, EXTERNAL), path))
+      throw new CliError(
+        `the host needs ${path}, but a backup reserves the name ${EXTERNAL} for outside files`,
+        {
+          advice: `move that file to another directory, and correct ${files.config}`,
+        },
+      );
     add(path, []);
     if (required.includes(path) && !entries.has(nameEntry(directory, path)))
       throw new CliError(`the host needs ${path}, which is missing or is not a regular file`, {
@@ -118,7 +125,7 @@ function readOnce(files: SiteFiles, excluded: readonly string[], accounts: Accou
   return {
     config,
     entries,
-    required: new Set(required.map((path) => nameEntry(directory, path))),
+    required,
     invalidManifests: named.invalidManifests,
   };
 }

@@ -149,7 +149,7 @@ test.for([
     `(umask 077; tar --create --file "$BACKUP.new" --directory "\${MC_FOG_DIR:-fog}" --exclude ./data .) &&
       tar --list --file "$BACKUP.new" ./fog.toml ./token ./keys && mv "$BACKUP.new" "$BACKUP"`,
   ],
-] as const)("an archive from the tar commands in release 0.10's %s restores", async ([, commands]) => {
+] as const)("an archive from the tar commands in the earlier %s page restores", async ([, commands]) => {
   const { parent, files, backup } = await prepareHost();
   linkSync(files.token, join(files.directory, "token-copy"));
   symlinkSync("token", join(files.directory, "token-link"));
