@@ -34,6 +34,7 @@ jobs:
           - monitoring
           - gramine
           - install
+          - deployment
     steps:
       - uses: actions/checkout@v5
         with:

@@ -186,10 +186,13 @@ export const SIMULATIONS: Catalog = {
     },
     deployment: {
       entry: "simulations/deployment-test.ts",
-      summary: "the Kubernetes manifests and systemd units, in Linux namespaces",
+      summary: "the Kubernetes manifests, systemd units and Fog playbook, in Linux namespaces",
       needs: ["PostgreSQL", "HAProxy", "OpenSSL", "iproute2", "curl", "user namespaces"],
-      // On a busy machine, a restarted server can time out on its first request to the object store, and exit.
-      tiers: { nightly: { minutes: 5, queue: "alone", runs: [""] } },
+      tiers: {
+        // On a busy machine, a restarted server can time out on its first request to the object store, and exit.
+        nightly: { minutes: 5, queue: "alone", runs: [""] },
+        weekly: { minutes: 60, runs: ["--only playbook"] },
+      },
     },
   },
 };

@@ -39,6 +39,7 @@ const PROBES = {
   OpenSSL: probePath("openssl"),
   "lmdb-utils": probePath("mdb_dump"),
   iproute2: probePath("ip"),
+  "ansible-lint": probePath("ansible-lint"),
   nginx: probePath("nginx"),
   curl: probePath("curl"),
   jq: probePath("jq"),
@@ -57,7 +58,7 @@ export type Requirement = keyof typeof PROBES;
 /** The requirements of each tier of test files. Simulations declare theirs in their catalog. */
 export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
   unit: ["OpenSSL", "lmdb-utils"],
-  slow: ["OpenSSL", "lmdb-utils"],
+  slow: ["OpenSSL", "lmdb-utils", "ansible-lint"],
   network: ["Helm 4", "Prometheus", "nginx", "OpenSSL", "user namespaces"],
   postgres: ["PostgreSQL", "PgBouncer", "OpenSSL"],
   browser: ["Chromium"],

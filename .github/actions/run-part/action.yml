@@ -44,7 +44,9 @@ runs:
         TIER: ${{ inputs.tier }}
         PART: ${{ inputs.part }}
         SEED: ${{ inputs.seed }}
-      run: .ci/run ${TIER:+"$TIER" --no-budget} "$PART" ${SEED:+--seed "$SEED"} --strict
+        # The playbook's test boots machines with several users, so it needs root.
+        AS_ROOT: ${{ inputs.tier == 'weekly' && inputs.part == 'deployment' && 'yes' || '' }}
+      run: ${AS_ROOT:+sudo env "PATH=$PATH"} .ci/run ${TIER:+"$TIER" --no-budget} "$PART" ${SEED:+--seed "$SEED"} --strict
     - name: List the slowest files
       if: ${{ !cancelled() }}
       shell: bash

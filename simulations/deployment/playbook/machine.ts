@@ -6,6 +6,7 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
 import { PLAYBOOK_CACHE } from "../paths.ts";
 import type { Host } from "../sandbox/network.ts";
@@ -97,12 +98,15 @@ export class Machine {
         PUBLIC_KEY: publicKey,
         CGROUP: mkdtempSync(join(cgroup, `${this.name}-`)),
       },
-      stdio: ["ignore", "ignore", "inherit"],
+      stdio: ["ignore", "ignore", "pipe"],
     });
-    const exit = once(child, "exit").then(([status]) => {
+    const errors = text(child.stderr);
+    const exit = once(child, "exit").then(async ([status]) => {
       if (this.#running?.process !== child) return;
       this.#running = undefined;
-      this.#sandbox.fail(new Error(`the machine ${this.name} stopped with status ${status}`));
+      this.#sandbox.fail(
+        new Error(`the machine ${this.name} stopped with status ${status}: ${await errors}`),
+      );
     });
     this.#running = { process: child, exit };
     await this.#sandbox.eventually(() => this.run("systemctl is-active multi-user.target"));

@@ -1,4 +1,5 @@
 /** The first process of the sandbox. It runs one scenario, and stops at the first check that fails. */
+import { basename } from "node:path";
 import { kubernetesScenario } from "../kubernetes/scenario.ts";
 import { HANDOVER } from "../playbook/handover.ts";
 import { playbookScenario } from "../playbook/scenario.ts";
@@ -11,12 +12,11 @@ const print = (line: string) => process.stdout.write(`${line}\n`);
 // Do not outlive a launcher that was killed.
 process.stdin.on("end", () => process.exit(1)).resume();
 
-const sandbox = new Sandbox(name, deploy, directory);
+const handover = name === "playbook" ? HANDOVER.parse(JSON.parse(input)) : undefined;
+// Several copies of the playbook's scenario can run concurrently, so each has its own logs.
+const sandbox = new Sandbox(basename(handover?.directory ?? name), deploy, directory);
 const scenario = name === "kubernetes" ? kubernetesScenario : systemdScenario;
-const checks =
-  name === "playbook"
-    ? await playbookScenario(sandbox, HANDOVER.parse(JSON.parse(input)))
-    : scenario(sandbox);
+const checks = handover === undefined ? scenario(sandbox) : await playbookScenario(sandbox, handover);
 for (const [title, run] of checks) {
   if (!(await check(`${name}: ${title}`, () => sandbox.supervise(run), print))) process.exit(1);
 }

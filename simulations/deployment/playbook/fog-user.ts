@@ -1,0 +1,71 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { generateMnemonic } from "@mobilecoin-ts/account";
+import { DEVNET_TEST_PHRASE } from "@mobilecoin-ts/devnet/access";
+import { type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import { connectLedger } from "@mobilecoin-ts/sdk/files";
+import type { Sandbox } from "../sandbox/sandbox.ts";
+import type { Site } from "./site.ts";
+
+const MOB = 1_000_000_000_000n;
+
+/** A user who keeps only a recovery phrase and the first `wallets.json`, and opens a new wallet for each step. */
+export class FogUser {
+  readonly #sandbox: Sandbox;
+  readonly #site: Site;
+  readonly #account = generateMnemonic();
+  #description: Network | undefined;
+  #paymentCount = 0n;
+  #balance = 0n;
+
+  constructor(sandbox: Sandbox, site: Site) {
+    this.#sandbox = sandbox;
+    this.#site = site;
+  }
+
+  /** Pays the user from a funded account, and waits until Fog has found every payment so far. */
+  async receive(count: number): Promise<void> {
+    await using ledger = connectLedger(this.#site.network.ledger, this.#network);
+    await using sender = await openWallet({ network: ledger, account: DEVNET_TEST_PHRASE });
+    await using recipient = await openWallet({ network: this.#network, account: this.#account });
+    for (let i = 0; i < count; i++) {
+      // Each amount is another power of two, so the balance shows which payments were found.
+      const amount = MOB << this.#paymentCount++;
+      const idempotencyKey = crypto.randomUUID();
+      await this.#sandbox.eventually(() => sender.pay({ to: recipient.address, amount }, { idempotencyKey }));
+      this.#balance += amount;
+      await this.checkBalance();
+    }
+  }
+
+  /** Waits until a new wallet finds every payment. */
+  checkBalance(): Promise<void> {
+    return this.#waitForBalance(this.#account, this.#balance);
+  }
+
+  /** Pays another Fog account with rings and proofs from Fog. The amount needs every payment that the user has received. */
+  async spend(): Promise<void> {
+    const account = generateMnemonic();
+    const amount = this.#balance - MOB / 2n;
+    await using sender = await openWallet({ network: this.#network, account: this.#account });
+    await using recipient = await openWallet({ network: this.#network, account });
+    const idempotencyKey = crypto.randomUUID();
+    await this.#sandbox.eventually(() => sender.pay({ to: recipient.address, amount }, { idempotencyKey }));
+    await this.#waitForBalance(account, amount);
+  }
+
+  #waitForBalance(account: string, expected: bigint): Promise<void> {
+    const network = this.#network;
+    return this.#sandbox.eventually(async () => {
+      await using wallet = await openWallet({ network, account });
+      const { total } = (await wallet.sync()).balance();
+      assert.equal(total, expected, `expected a balance of ${expected} picoMOB, got ${total}`);
+    });
+  }
+
+  get #network(): Network {
+    this.#description ??= parseNetwork(readFileSync(join(this.#site.directory, "wallets.json"), "utf8"));
+    return this.#description;
+  }
+}
