@@ -1,27 +1,44 @@
 #!/bin/sh
-# Configures Debian's Prometheus and Alertmanager on one of two Fog machines. See docs/operators/fog-go-live.md.
-# Both programs serve only loopback. The two Alertmanagers form a cluster, so that each alert is sent once.
+# Configures Debian's Prometheus and Alertmanager on one of two Fog machines. Restart both afterwards.
+# They serve only loopback, and each machine sends its own notifications. See docs/operators/fog-go-live.md.
 set -eu
-: "${FIRST:?}" "${SECOND:?}" "${ADDRESS:?}" "${ALERT_WEBHOOK:?}"
+umask 022
+: "${FIRST:?}" "${SECOND:?}" "${ALERT_WEBHOOK:?}"
 deploy=$(dirname "$0")/..
+prometheus=/etc/prometheus/prometheus.yml
+alertmanager=/etc/prometheus/alertmanager.yml
 
-install -m 644 "$deploy/monitoring/alerts.yaml" /etc/prometheus/
-envsubst <"$deploy/fog/prometheus.yaml" >/etc/prometheus/prometheus.yml
-echo 'ARGS="--web.listen-address=127.0.0.1:9090"' >/etc/default/prometheus
+# A webhook's URL usually contains a secret, so no message repeats it.
+case $ALERT_WEBHOOK in *[[:space:][:cntrl:]]*)
+  echo "configure-alerts.sh: ALERT_WEBHOOK must be a URL without spaces or line breaks" >&2
+  exit 1
+  ;;
+esac
 
-# A webhook's URL usually contains a secret.
-install -m 640 -g prometheus /dev/null /etc/prometheus/alertmanager.yml
-cat >/etc/prometheus/alertmanager.yml <<END
+# A configuration replaces the previous one only after it has passed its check.
+trap 'rm -f "$prometheus.new" "$alertmanager.new"' EXIT
+install -m 640 -g prometheus /dev/null "$alertmanager.new"
+# In YAML's single quotes, only the quote itself is special.
+cat >"$alertmanager.new" <<END
 route:
   receiver: operator
   group_by: [alertname]
 receivers:
   - name: operator
     webhook_configs:
-      - url: "$ALERT_WEBHOOK"
+      - url: '$(printf %s "$ALERT_WEBHOOK" | sed "s/'/''/g")'
 END
-cluster="--cluster.listen-address=$ADDRESS:9094 --cluster.peer=$FIRST:9094 --cluster.peer=$SECOND:9094"
-echo "ARGS=\"--web.listen-address=127.0.0.1:9093 $cluster\"" >/etc/default/prometheus-alertmanager
+amtool check-config "$alertmanager.new" >/dev/null 2>&1 || {
+  echo "configure-alerts.sh: amtool did not accept the configuration: check that it is installed, and that ALERT_WEBHOOK is an HTTP or HTTPS URL" >&2
+  exit 1
+}
 
-promtool check config /etc/prometheus/prometheus.yml
-amtool check-config /etc/prometheus/alertmanager.yml
+install -m 644 "$deploy/monitoring/alerts.yaml" /etc/prometheus/
+envsubst <"$deploy/fog/prometheus.yaml" >"$prometheus.new"
+promtool check config "$prometheus.new"
+
+mv "$prometheus.new" "$prometheus"
+mv "$alertmanager.new" "$alertmanager"
+echo 'ARGS="--web.listen-address=127.0.0.1:9090"' >/etc/default/prometheus
+# Without the empty address, Alertmanager listens for cluster peers on every interface.
+echo 'ARGS="--web.listen-address=127.0.0.1:9093 --cluster.listen-address="' >/etc/default/prometheus-alertmanager

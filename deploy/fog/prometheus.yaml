@@ -1,4 +1,5 @@
 # Each machine scrapes both hosts through HAProxy, because the alerts compare them. envsubst fills in the addresses.
+# It sends alerts only to its own Alertmanager, which is not part of a cluster.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
