@@ -43,6 +43,9 @@ stage_system_files() {
   install -m 644 /usr/lib/x86_64-linux-gnu/libgcc_s.so.1 /usr/lib/x86_64-linux-gnu/libstdc++.so.6 "$staging/files/new"
   files=files/$(cd "$staging/files/new" && sha256sum node libgcc_s.so.1 libstdc++.so.6 | sha256sum | cut -d ' ' -f 1)
   mv "$staging/files/new" "$staging/$files"
+  if [ -d "$enclaves/$files" ] && ! diff -rq "$enclaves/$files" "$staging/$files" >&2; then
+    fail "$enclaves/$files is damaged: copy it from the other host or a backup"
+  fi
 }
 
 # Prints a manifest that uses the staged files, with the paths that they have once they are published.
@@ -69,7 +72,7 @@ reject_change() {
 # Compares the signed manifests with new ones for the stored files, so that package upgrades make no difference.
 check_signed_set() {
   files=$(grep -s -m 1 -o 'files/[0-9a-f]\{64\}' "$target/fog-ingest.manifest.sgx") ||
-    reject_change "$target has no signed enclaves with stored copies of their measured files"
+    reject_change "$target is not empty, and has no signed enclaves that use stored copies of the measured files"
   for file in node libgcc_s.so.1 libstdc++.so.6; do
     [ -f "$enclaves/$files/$file" ] || fail "$enclaves/$files/$file is missing: copy it from the other host or a backup"
   done
