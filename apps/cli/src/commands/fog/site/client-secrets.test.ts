@@ -21,6 +21,7 @@ test.for<[string, string | Uint8Array, string[]]>([
   ["blank lines, spaces and capitals", `\n ${A.toUpperCase()}\t\n\n${B} \n\n`, [A, B]],
   ["a secret that was added twice", `${A}\n${B}\n${B.toUpperCase()}`, [A, B]],
   ["a Windows file", `\ufeff${A}\r\n${B}\r\n`, [A, B]],
+  ["carriage returns alone", `${A}\r${B}\r`, [A, B]],
   ["UTF-16", Buffer.from(`\ufeff${A}\r\n${B}\r\n`, "utf16le"), [A, B]],
 ])("reads %s", async ([, contents, secrets]) => {
   expect(readClientSecrets(...(await save(contents)))).toEqual(secrets);
@@ -35,8 +36,12 @@ test.for([
   [`${A} ${B}`, /line 1 of .* not a hex digit/],
 ] as const)("explains mistake %# without quoting a secret", async ([contents, expected]) => {
   const file = await save(contents);
-  expect(() => readClientSecrets(...file)).toThrow(expected);
-  expect(() => readClientSecrets(...file)).not.toThrow(/a1a1a1|b2b2b2|c3c3c3/);
+  const reading = Promise.resolve().then(() => readClientSecrets(...file));
+  await expect(reading).rejects.toMatchObject({
+    setting: "clientSecretFile",
+    message: expect.stringMatching(expected),
+  });
+  expect(await reading.catch(String)).not.toMatch(/a1a1a1|b2b2b2|c3c3c3/);
 });
 
 test("a repeated init needs the host's secrets, in any order", async () => {
