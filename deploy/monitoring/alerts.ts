@@ -115,8 +115,9 @@ Fog also raises the [alerts of all servers](alerts.md#all-servers), such as [\`S
 Also run \`mobilecoin fog-report-cli\` with a user's address every hour. If it fails, your users cannot be paid, so check the
 report server and then ingest. If you run an overseer, confirm with \`GET /status\` that it is enabled.
 
-The database's [scheduled backup](fog-backup.md#archive-continuously) raises \`FogBackupFailed\` if it fails, and the alert stays active until a
-backup succeeds. Check that the backup storage is mounted and not full, and run the backup manually to see the error.
+\`FogBackupFailed\` fires if the database's weekly backup or its hourly archive check fails, and stays active until that job succeeds. Check that the
+backup storage is mounted and not full, and [run the job manually](fog-backup.md#archive-continuously) to see the error. After a successful
+manual run, the alert can take about an hour to clear.
 
 After [Go live](fog-go-live.md), each machine has its own Alertmanager, so you may receive the same alert from both.
 
