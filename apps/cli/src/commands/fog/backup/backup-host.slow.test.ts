@@ -93,6 +93,7 @@ test("no copy of the root key or the signing key reaches the backup", async () =
   expect(readFileSync(backup, "latin1")).not.toContain(rootPem.split("\n")[2]);
   expect(output).toContain(`${files.rootKey} contains the root key, and is not in this backup`);
   expect(output).toContain("fog-view.pem contains an enclave signing key");
+  expect(output).toContain("root-11 contains an encrypted key");
 });
 
 test("an offline key in a file with another use fails the backup", async () => {
@@ -149,9 +150,11 @@ test("a backup replaces only a backup of the same host", async () => {
 
 test("backups inside the host's directory do not contain each other", async () => {
   const { files } = await prepareHost();
-  for (const name of ["a.tar", "b.tar", "a.tar"])
-    await backUpHost(join(files.directory, name), files.directory);
+  for (const name of ["a.tar", "b.tar"]) await backUpHost(join(files.directory, name), files.directory);
   expect(listNames(join(files.directory, "a.tar")).filter((name) => name.includes(".tar"))).toEqual([]);
+  expect(await backUpHost(join(files.directory, "a.tar"), files.directory)).toContain(
+    "b.tar is another backup",
+  );
   expect(existsSync(join(files.directory, "a.tar.unverified"))).toBe(false);
 });
 
