@@ -68,9 +68,11 @@ export function listNamedFiles(config: SiteConfig, directory: string, source: Fi
 
     const measured = listMeasuredFiles(source.readText(manifest));
     if (measured === undefined) invalidManifests.push(manifest);
+    // The sets that sign-enclaves.sh creates for upgrades share the `files` directory next to them.
+    const stores = [parent, join(parent, "..", "files")];
     for (const path of measured ?? []) {
       const file = resolve(parent, path);
-      if (file === parent || !isWithin(parent, file)) continue;
+      if (file === parent || !stores.some((store) => isWithin(store, file))) continue;
       // The bundle has a relative path, and normally comes from the release.
       if (isAbsolute(path) || exists(file)) required.push(file);
     }

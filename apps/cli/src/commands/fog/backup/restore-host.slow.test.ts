@@ -129,6 +129,22 @@ test("root restores owners by name, and no set-user-id bit", async ({ skip }) =>
   expect(await restore()).toContain('"no-such-user", who does not exist here');
 });
 
+test("an upgrade's manifests are restored with the measured files that they share with earlier ones", async () => {
+  const { parent, files, backup } = await prepareHost();
+  const enclaves = join(parent, "etc/enclaves");
+  const node = join(enclaves, "files/hash/node");
+  write(node, "<node>");
+  write(join(enclaves, "next/fog-view.manifest.sgx"), `sgx.trusted_files = ["file:${node}"]`);
+  write(join(enclaves, "next/fog-view.sig"), "<signature>");
+  const config = readFileSync(files.config, "utf8").replace(/^ *(ingest|ledger)_manifest.*/gm, "");
+  write(files.config, config.replace("enclaves/fog-view", "enclaves/next/fog-view"));
+  await backUpHost(backup, files.directory);
+  for (const path of [files.directory, enclaves]) rmSync(path, { recursive: true });
+
+  await restoreHost(backup, files.directory);
+  expect(readFileSync(node, "utf8")).toBe("<node>");
+});
+
 test("a trial is restored with its embedded database", async () => {
   const { parent, options, files } = await prepareSite();
   await initSite(options);
