@@ -8,6 +8,7 @@ const config: KnipConfig = {
   // Optional peer dependencies are imported on demand, by the features that need them.
   rules: { optionalPeerDependencies: "off" },
   ignoreBinaries: [
+    "getent",
     "mobilecoin",
     "docker-compose",
     "gramine-direct",
