@@ -75,8 +75,8 @@
     - subject: tokens
       holds: "{{ not has_settings or fog_machine.requires_tokens == fog_require_tokens }}"
       problem: >-
-        fog_require_tokens differs from the host's fog.toml. To change it, first set client_secret_file on each host by
-        docs/operators/fog-configuration.md.
+        fog_require_tokens differs from the host's fog.toml. To change it, first change client_secret_file on each host by
+        "Wallet tokens" in docs/operators/fog-configuration.md.
     - subject: enclaves
       holds: >-
         {{ [locks | map(attribute="bundles.fog-ingest.sha256"), locks | map(attribute="bundles.fog-view.sha256"),

@@ -2,7 +2,7 @@
 # Runs a shell command unless it has already succeeded with the same text and input files, in which case it prints "unchanged".
 # Unlike an Ansible handler, the record survives an interrupted run, so the next run makes up for a missed restart.
 #
-#   sh run-if-changed.sh NAME COMMAND [FILE_OR_DIRECTORY...]
+#   sh run-if-changed.sh NAME COMMAND [PATTERN...]
 #
 # The command runs in the installed release's directory, with the variables of fog.env.
 set -eu
@@ -13,7 +13,8 @@ shift 2
 
 describe_inputs() {
   printf '%s\n' "$command"
-  for path; do
+  # shellcheck disable=SC2048 # The arguments are patterns for files and directories.
+  for path in $*; do
     [ ! -e "$path" ] || find -L "$path" -type f -exec sha256sum {} +
   done | sort
 }

@@ -131,7 +131,7 @@ describe("mobilecoin enclave", () => {
     out = "";
     await run("manifest", "--program", "fog-ledger", "--oblivious-outputs", "12582912");
     expect(out).toContain('MC_SIGNED_OUTPUT_CAPACITY = "12582912"');
-    expect(out).toContain('enclave_size = "32768M"');
+    expect(out).toContain('enclave_size = "16384M"');
   });
 
   it.each([
