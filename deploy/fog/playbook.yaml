@@ -69,3 +69,18 @@
       when: ansible_check_mode
     - name: Apply changes, back up the host and turn on its alerts
       ansible.builtin.import_tasks: playbook/finish-host.yaml
+
+- name: Check the result
+  hosts: first:second
+  gather_facts: false
+  vars_files: [playbook/vars.yaml]
+  environment: "{{ fog_environment }}"
+  tasks:
+    - name: Check that Fog has no problem
+      ansible.builtin.command: "{{ fog_command }} status"
+      register: fog_status
+      changed_when: false
+      until: fog_status.rc == 0
+      retries: 6
+      delay: 10
+      when: not ansible_check_mode

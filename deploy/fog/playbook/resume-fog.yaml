@@ -2,8 +2,8 @@
   ansible.builtin.command: "{{ fog_command }} status"
   register: fog_status
   changed_when: false
-  failed_when: false
-  until: fog_status.rc == 0 or "mobilecoin fog restore" in fog_status.stdout
+  failed_when: fog_status.rc not in [0, 3]
+  until: fog_status.rc not in [0, 3] or fog_status.stdout is search("Failover would work +yes|mobilecoin fog restore")
   retries: 8640
   delay: 10
 
