@@ -26,6 +26,8 @@
   vars_files: [playbook/vars.yaml]
   environment: "{{ fog_environment }}"
   tasks:
+    - name: Require both machines
+      ansible.builtin.import_tasks: playbook/require-both-machines.yaml
     - name: Stop after the checks
       ansible.builtin.meta: end_play
       when: ansible_check_mode
@@ -51,6 +53,8 @@
   vars_files: [playbook/vars.yaml]
   environment: "{{ fog_environment }}"
   tasks:
+    - name: Require both machines
+      ansible.builtin.import_tasks: playbook/require-both-machines.yaml
     - name: Rescan the lost blocks
       ansible.builtin.import_tasks: playbook/resume-fog.yaml
       when: fog_procedure == "rebuild" and not ansible_check_mode
@@ -64,6 +68,8 @@
   vars_files: [playbook/vars.yaml]
   environment: "{{ fog_environment }}"
   tasks:
+    - name: Require both machines
+      ansible.builtin.import_tasks: playbook/require-both-machines.yaml
     - name: Stop after the checks
       ansible.builtin.meta: end_play
       when: ansible_check_mode
@@ -76,6 +82,8 @@
   vars_files: [playbook/vars.yaml]
   environment: "{{ fog_environment }}"
   tasks:
+    - name: Require both machines
+      ansible.builtin.import_tasks: playbook/require-both-machines.yaml
     - name: Check that Fog has no problem
       ansible.builtin.command: "{{ fog_command }} status"
       register: fog_status

@@ -1,12 +1,13 @@
 #!/bin/sh
-# Moves a Fog's root key offline. Run it as root. See docs/operators/fog-go-live.md.
+# Moves a Fog's root key offline, together with the enclave signing key if this machine has it. Run it as root. See docs/operators/fog-go-live.md.
 #
-#   sh root-key.sh copy DRIVE   Copies the root key, its certificate and the token to a mounted drive, and unmounts it.
-#   sh root-key.sh delete       Deletes the host's root key, but only if it has been copied to two different drives.
+#   sh root-key.sh copy DRIVE   Copies the keys, the root certificate and the token to a mounted drive, and unmounts it.
+#   sh root-key.sh delete       Deletes this machine's keys, but only if they have been copied to two different drives.
 set -eu
 umask 077
 key=${MC_FOG_DIR:?}/certificates/root.key
-# Each line has a key's hash, and the identifier of a drive with a verified copy.
+signing_key=${XDG_CONFIG_HOME:-${HOME:-}/.config}/gramine/enclave-key.pem
+# Each line has the keys' hash, and the identifier of a drive with a verified copy.
 copies=$MC_FOG_DIR/root-key-copies
 
 fail() {
@@ -15,15 +16,20 @@ fail() {
 }
 
 [ -f "$key" ] || fail "$key does not exist. Run this step on the machine that created the Fog."
-hash=$(sha256sum <"$key" | cut -d ' ' -f 1)
+action=${1:-}:$# drive=${2:-}
+# The root key is last, so that an interrupted deletion can be completed.
+set -- "$key"
+[ ! -f "$signing_key" ] || set -- "$signing_key" "$@"
+hash=$(cat "$@" | sha256sum | cut -d ' ' -f 1)
 
-case ${1:-}:$# in
+case $action in
 copy:2)
-  drive=$2
   sh "$(dirname "$0")/require-mount.sh" "$drive"
-  [ ! -s "$drive/root.key" ] || cmp -s "$key" "$drive/root.key" ||
-    fail "$drive has a different root.key, which may belong to another Fog. Use another drive."
-  for file in "$key" "$MC_FOG_DIR/certificates/root.pem" "$MC_FOG_DIR/token"; do
+  for file; do
+    [ ! -s "$drive/${file##*/}" ] || cmp -s "$file" "$drive/${file##*/}" ||
+      fail "$drive has a different ${file##*/}, which may belong to another Fog. Use another drive."
+  done
+  for file in "$@" "$MC_FOG_DIR/certificates/root.pem" "$MC_FOG_DIR/token"; do
     cp "$file" "$drive/"
     cmp "$file" "$drive/${file##*/}"
   done
@@ -32,15 +38,15 @@ copy:2)
   sync --file-system "$drive"
   umount "$drive"
   echo "$hash $id" >>"$copies"
-  echo "Copied the root key and the token. You can remove the drive."
+  echo "Copied $* and the token. You can remove the drive."
   ;;
 delete:1)
   touch "$copies"
   count=$(grep "^$hash " "$copies" | sort -u | wc -l)
-  [ "$count" -ge 2 ] || fail "The root key is on $count of 2 drives, so it was not deleted. Copy it to another drive first."
-  shred --remove "$key"
+  [ "$count" -ge 2 ] || fail "The keys are on $count of 2 drives, so they were not deleted. Copy them to another drive first."
+  shred --remove "$@"
   rm "$copies"
-  echo "Deleted the root key. The drives have the only copies."
+  echo "Deleted $*. The drives have the only copies."
   ;;
 *) fail "usage: sh root-key.sh copy DRIVE | delete" ;;
 esac

@@ -18,13 +18,23 @@ test("the backup guide quotes the script that Go live runs", () => {
   expect(readFileSync(new URL("fog-backup.md", PAGE), "utf8").replaceAll(/^ {3}/gm, "")).toContain(commands);
 });
 
-test.runIf(process.platform === "linux")("the root key is deleted only after two drives have it", () => {
+test.runIf(process.platform === "linux")("the keys are deleted only after two drives have them", () => {
   using directory = mkdtempDisposableSync(join(tmpdir(), "fog-root-key-"));
   const locate = (name: string) => join(directory.path, name);
-  for (const name of ["certificates", "bin", "a", "b", "other"]) mkdirSync(locate(name));
-  for (const name of ["certificates/root.key", "certificates/root.pem", "token", "other/root.key"])
+  for (const name of ["certificates", "gramine", "bin", "a", "b", "other", "signer"]) mkdirSync(locate(name));
+  for (const name of [
+    "certificates/root.key",
+    "certificates/root.pem",
+    "token",
+    "other/root.key",
+    "signer/enclave-key.pem",
+  ])
     writeFileSync(locate(name), name);
-  const env = { MC_FOG_DIR: directory.path, PATH: `${locate("bin")}:${process.env.PATH}` };
+  const env = {
+    MC_FOG_DIR: directory.path,
+    XDG_CONFIG_HOME: directory.path,
+    PATH: `${locate("bin")}:${process.env.PATH}`,
+  };
   const run = (...words: string[]) =>
     spawnSync("sh", [join(DEPLOY, "root-key.sh"), ...words], { cwd: directory.path, env, encoding: "utf8" });
 
@@ -38,7 +48,16 @@ test.runIf(process.platform === "linux")("the root key is deleted only after two
   expect(run("copy", "other").stderr).toContain("a different root.key");
   expect([run("copy", "a").status, run("copy", "a").status]).toEqual([0, 0]);
   expect(run("delete").stderr).toContain("1 of 2 drives");
-  expect([run("copy", "b").status, run("delete").status]).toEqual([0, 0]);
+  expect(run("copy", "b").status).toBe(0);
+
+  // The earlier copies lack the signing key.
+  writeFileSync(locate("gramine/enclave-key.pem"), "signing key");
+  expect(run("delete").stderr).toContain("0 of 2 drives");
+  expect(run("copy", "signer").stderr).toContain("a different enclave-key.pem");
+  expect(readFileSync(locate("signer/enclave-key.pem"), "utf8")).toBe("signer/enclave-key.pem");
+  expect([run("copy", "a").status, run("copy", "b").status, run("delete").status]).toEqual([0, 0, 0]);
+  expect(existsSync(locate("gramine/enclave-key.pem"))).toBe(false);
+  expect(readFileSync(locate("a/enclave-key.pem"), "utf8")).toBe("signing key");
   expect(existsSync(locate("certificates/root.key"))).toBe(false);
   expect(readFileSync(locate("b/root.key"), "utf8")).toBe("certificates/root.key");
 });

@@ -31,6 +31,7 @@ const BLANK = {
   has_archive: false,
   requires_tokens: false,
   url: "",
+  sources: encode('archives = ["https://archive.test/"]\npccs_url = "https://pccs.test/"\n'),
   installed_enclaves: "",
   backed_up_enclaves: "",
 };
@@ -59,6 +60,8 @@ async function decide(first: Machine, second: Machine, variables: object): Promi
   const vars = {
     ansible_connection: "local",
     fog_domain: "fog.test",
+    fog_archives: ["https://archive.test/"],
+    fog_pccs_url: "https://pccs.test/",
     fog_backup_storage: "/mnt/fog-backup",
     fog_require_tokens: false,
     fog_package_lock: { stdout: LOCK },
@@ -136,6 +139,8 @@ test.for<[string, Machine, Machine, object, string]>([
     "other enclaves",
   ],
   ["a first machine without its database", HOST, HOST, {}, "lost its database"],
+  ["another archive", FIRST, HOST, { fog_archives: ["https://other.test/"] }, "never rewrites"],
+  ["another PCCS", FIRST, HOST, { fog_pccs_url: "https://pccs.test/v4/" }, "never rewrites"],
   ["another domain", FIRST, HOST, { fog_domain: "other.test" }, "Set fog_domain back"],
   [
     "another private address",

@@ -77,6 +77,13 @@
       problem: >-
         fog_require_tokens differs from the host's fog.toml. To change it, first change client_secret_file on each host by
         "Wallet tokens" in docs/operators/fog-configuration.md.
+    - subject: archives and PCCS
+      holds: >-
+        {{ not has_settings or (fog_archives | default([]) + ([fog_pccs_url] if fog_uses_sgx else []))
+           | map("to_json") | reject("in", fog_machine.sources | b64decode) | list == [] }}
+      problem: >-
+        fog_archives or fog_pccs_url differs from the host's fog.toml, which the playbook never rewrites. First change archives or
+        pccs_url in {{ fog_host_directory }}/fog.toml on each machine. A rebuild needs the values in its backup.
     - subject: enclaves
       holds: >-
         {{ [locks | map(attribute="bundles.fog-ingest.sha256"), locks | map(attribute="bundles.fog-view.sha256"),

@@ -30,4 +30,6 @@ rm -f "$record"
 if launcher=$(command -v mobilecoin); then cd "$(dirname "$(readlink -f "$launcher")")/.."; fi
 sh -euc "$command" </dev/null
 describe_inputs "$@" >"$record.new"
+# After a power cut, a record must not claim work that never reached the disk.
+sync --file-system "$state" /usr /var/lib
 mv "$record.new" "$record"

@@ -1,20 +1,32 @@
 - name: Create the directory for PostgreSQL's installation settings
   ansible.builtin.file: { path: /etc/postgresql-common/createcluster.d, state: directory, mode: "0755" }
 
-# Every machine has this locale, so any replacement can restore the database.
-- name: Let PostgreSQL's package create a cluster only for a new Fog
+- name: Keep PostgreSQL's package from creating a cluster
   ansible.builtin.copy:
     content: |
-      create_main_cluster = {{ "true" if fog_procedure == "create" else "false" }}
-      initdb_options = '--locale=C.UTF-8'
+      create_main_cluster = false
     dest: /etc/postgresql-common/createcluster.d/fog.conf
     mode: "0644"
-  when: fog_procedure != "update"
 
 - name: Install PostgreSQL and pgBackRest
   ansible.builtin.import_tasks: install-packages.yaml
   vars:
     fog_packages: [postgresql-15, pgbackrest, cron]
+
+# The machine had no database when the creation began, and Fog stores nothing before its URL exists. Any cluster is therefore
+# from an interrupted attempt. Every machine has this locale, so any replacement can restore the database.
+- name: Create the cluster of a new Fog
+  ansible.builtin.command:
+    cmd: "{{ fog_if_changed }} cluster {{ script | quote }}"
+    creates: /etc/mobilecoin/database.url
+  vars:
+    script: |
+      systemctl stop postgresql@15-main
+      rm -rf /var/lib/postgresql/15/main /etc/postgresql/15/main
+      pg_createcluster --locale C.UTF-8 15 main
+  register: fog_step
+  changed_when: fog_step.changed and fog_step.stdout != "unchanged"
+  when: fog_procedure == "create" and not fog_machine.has_host_files
 
 - name: Restore the database from its archive
   when: fog_procedure == "rebuild"
