@@ -33,10 +33,10 @@
   ansible.builtin.file: { src: "{{ fog_backup_storage }}", dest: /mnt/fog-backup, state: link }
   when: fog_backup_storage | regex_replace("/+$", "") != "/mnt/fog-backup"
 
-- name: Finish any interrupted package installation
+- name: Finish an interrupted package installation
   ansible.builtin.command: dpkg --configure --pending
-  register: fog_step
-  changed_when: fog_step.stdout != ""
+  changed_when: true
+  when: fog_machine.has_unfinished_packages
 
 - name: Install Debian's packages
   ansible.builtin.import_tasks: install-packages.yaml
