@@ -25,11 +25,12 @@ hash=$(cat "$@" | sha256sum | cut -d ' ' -f 1)
 case $action in
 copy:2)
   sh "$(dirname "$0")/require-mount.sh" "$drive"
+  set -- "$@" "$MC_FOG_DIR/certificates/root.pem" "$MC_FOG_DIR/token"
   for file; do
     [ ! -s "$drive/${file##*/}" ] || cmp -s "$file" "$drive/${file##*/}" ||
       fail "$drive has a different ${file##*/}, which may belong to another Fog. Use another drive."
   done
-  for file in "$@" "$MC_FOG_DIR/certificates/root.pem" "$MC_FOG_DIR/token"; do
+  for file; do
     cp "$file" "$drive/"
     cmp "$file" "$drive/${file##*/}"
   done
@@ -38,7 +39,7 @@ copy:2)
   sync --file-system "$drive"
   umount "$drive"
   echo "$hash $id" >>"$copies"
-  echo "Copied $* and the token. You can remove the drive."
+  echo "Copied $*. You can remove the drive."
   ;;
 delete:1)
   touch "$copies"

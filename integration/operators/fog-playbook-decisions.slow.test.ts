@@ -31,7 +31,8 @@ const BLANK = {
   has_archive: false,
   requires_tokens: false,
   url: "",
-  sources: encode('archives = ["https://archive.test/"]\npccs_url = "https://pccs.test/"\n'),
+  archives: encode('archives = ["https://archive.test/", "https://mirror.test/"]\n'),
+  pccs_url: encode("https://pccs.test/"),
   installed_enclaves: "",
   backed_up_enclaves: "",
 };
@@ -60,7 +61,7 @@ async function decide(first: Machine, second: Machine, variables: object): Promi
   const vars = {
     ansible_connection: "local",
     fog_domain: "fog.test",
-    fog_archives: ["https://archive.test/"],
+    fog_archives: ["https://archive.test/", "https://mirror.test/"],
     fog_pccs_url: "https://pccs.test/",
     fog_backup_storage: "/mnt/fog-backup",
     fog_require_tokens: false,
@@ -139,7 +140,7 @@ test.for<[string, Machine, Machine, object, string]>([
     "other enclaves",
   ],
   ["a first machine without its database", HOST, HOST, {}, "lost its database"],
-  ["another archive", FIRST, HOST, { fog_archives: ["https://other.test/"] }, "never rewrites"],
+  ["fewer archives", FIRST, HOST, { fog_archives: ["https://archive.test/"] }, "never rewrites"],
   ["another PCCS", FIRST, HOST, { fog_pccs_url: "https://pccs.test/v4/" }, "never rewrites"],
   ["another domain", FIRST, HOST, { fog_domain: "other.test" }, "Set fog_domain back"],
   [

@@ -79,8 +79,8 @@
         "Wallet tokens" in docs/operators/fog-configuration.md.
     - subject: archives and PCCS
       holds: >-
-        {{ not has_settings or (fog_archives | default([]) + ([fog_pccs_url] if fog_uses_sgx else []))
-           | map("to_json") | reject("in", fog_machine.sources | b64decode) | list == [] }}
+        {{ not has_settings or ((not fog_uses_sgx or fog_machine.pccs_url | b64decode == fog_pccs_url)
+           and (fog_archives is not defined or fog_machine.archives | b64decode | regex_findall('"([^"]*)"') == fog_archives)) }}
       problem: >-
         fog_archives or fog_pccs_url differs from the host's fog.toml, which the playbook never rewrites. First change archives or
         pccs_url in {{ fog_host_directory }}/fog.toml on each machine. A rebuild needs the values in its backup.

@@ -48,7 +48,8 @@ report has_archive test -e "$storage/repository/backup/fog"
 
 read_setting url | report_text url
 read_setting peer_address | report_text peer_address
-read_config | grep -E '^ *(archives|pccs_url|")' | report_text sources
+read_setting pccs_url | report_text pccs_url
+read_config | grep -E '^ *(archives|")' | report_text archives
 report requires_tokens test -n "$(read_setting client_secret_file)"
 read_installed_enclaves | report_text installed_enclaves
 read_backup enclaves.lock.json | report_text backed_up_enclaves

@@ -26,6 +26,16 @@
   register: fog_step
   changed_when: fog_step.stdout != "unchanged"
 
+# Given the host's own network, fog init only validates. A host with an invalid file would never start.
+- name: Check the host's fog.toml
+  ansible.builtin.command:
+    cmd: "{{ fog_if_changed }} config {{ script | quote }} {{ fog_host_directory }}/fog.toml"
+  vars:
+    script: >-
+      test -f {{ fog_host_directory }}/fog.toml; {{ fog_command }} init --url fog://{{ fog_domain }}
+      --network {{ fog_network if fog_has_preset else fog_host_directory ~ "/network.json" }}
+  changed_when: false
+
 - name: Check whether the host is running
   ansible.builtin.command: systemctl is-active mobilecoin-fog # noqa: command-instead-of-module
   register: fog_activity
