@@ -26,6 +26,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
 
   // Timestamps that are stored, shown or sent.
   "apps/cli/src/commands/fog/site/wallet-description.ts": 1,
+  "apps/cli/src/commands/fog/backup/archive.ts": 1,
   "apps/cli/src/commands/devnet/run-devnet.ts": 1,
   "apps/cli/src/commands/network/describe-network.ts": 1,
   "packages/devnet/src/gateway/explorer-routes.ts": 1,
