@@ -108,6 +108,11 @@ describe("mobilecoin signer sign-tx", () => {
     expect((await signTx(undefined, "--subaddress", "9999")).err).not.toContain("Warning");
   });
 
+  test("rejects --as-request for a wallet's signing request, which has no transaction proposal", async () => {
+    await expect(signTx("y\n", "--as-request")).rejects.toThrow("--as-request needs a transaction proposal");
+    expect(existsSync(path("signed"))).toBe(false);
+  });
+
   test("rejects a request that names a false recipient, even with --yes", async () => {
     const address = account.defaultSubaddress;
     saveRequest({ kind: "unblindingData", outputs: outputs.map((data) => ({ ...data, address })) });

@@ -67,6 +67,10 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       "--input <file>",
       "JSON file with a view-only wallet's request or the result of build_unsigned_transaction",
     )
+    .option(
+      "--as-request",
+      "write a whole submit_transaction request, which the desktop wallet imports, even if the input is only part of a response",
+    )
     .option("-y, --yes", "sign without asking for confirmation (the default if no terminal is attached)")
     .option(
       "--subaddress <indices>",

@@ -55,6 +55,7 @@ export interface SyncTxosOptions extends SignerRequestOptions {
 }
 
 export interface SignTxOptions extends SignerRequestOptions {
+  readonly asRequest?: boolean;
   readonly yes?: boolean;
   readonly subaddress?: readonly bigint[];
 }
@@ -181,7 +182,7 @@ export async function writeSignedTransaction(context: CommandContext, options: S
   // Read the file only once, so that the signed transaction is the same one that the user reviewed.
   const json = readJsonFile(options.input);
   await using keys = await keyHolderOf(context.terminal, options);
-  const { request, formatResponse } = await readSignRequest(json, options.input, keys);
+  const { request, formatResponse } = await readSignRequest(json, options.input, keys, options.asRequest);
   const outputs = verified(options.input, () =>
     reviewSignRequest(keys.viewKeys, request, options.subaddress),
   );

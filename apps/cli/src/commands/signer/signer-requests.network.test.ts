@@ -17,7 +17,7 @@ import {
   validateSenderMemo,
 } from "@mobilecoin-ts/transaction";
 import { startWalletService, type WalletService } from "@mobilecoin-ts/wallet-service";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { runWords } from "../../program.ts";
 
 const MOB = 10n ** 12n;
@@ -47,9 +47,10 @@ async function signer(...args: readonly string[]): Promise<void> {
 }
 
 /** Passes a request through a command of the signer, with the option names of full-service's signer. */
-async function runSigner(command: string, request: object) {
+async function runSigner(command: string, request: object, ...flags: readonly string[]) {
   writeFileSync(path("request"), JSON.stringify(request));
-  await signer("-a", path("secrets"), command, "--input", path("request"), "--output", path(command));
+  const files = ["--input", path("request"), "--output", path(command)];
+  await signer("-a", path("secrets"), command, ...files, ...flags);
   return load(command);
 }
 
@@ -251,6 +252,16 @@ describe("a blueprint from full-service", () => {
     expect(parseMemo(outputOf(payload_txos[0]).memo)).toMatchObject({ kind });
   });
 
+  test("is signed into a whole request with --as-request", async () => {
+    const proposal = await proposalOf("Empty");
+    for (const input of [proposal, { account_id: accountId, tx_blueprint_proposal: proposal }]) {
+      expect(await runSigner("sign-tx", input, "--as-request")).toMatchObject({
+        method: "submit_transaction",
+        params: { tx_proposal: { tx_proto: expect.any(String) } },
+      });
+    }
+  });
+
   test("is rejected if its memo plan or a listed output is invalid", async () => {
     const proposal = await proposalOf("Empty");
     const memo = { RTH: { subaddress_index: 0, sender_credentials_identify_as: "abc" } };
@@ -277,6 +288,55 @@ test("a result is signed into params, and a bare proposal into a bare proposal",
     })),
   );
   await expectPaid(await call("submit_transaction", { tx_proposal, account_id: accountId }));
+});
+
+describe("sign-tx --as-request", () => {
+  const amount = { value: `${MOB}`, token_id: "0" };
+  const recipient = encodePrintable({ kind: "publicAddress", address: payee });
+
+  beforeEach(async () => {
+    const before = BigInt((await balance()).unverified);
+    network.fund(service.engine.account(accountId).mainAddress, [4n * MOB]);
+    await expect
+      .poll(async () => BigInt((await balance()).unverified))
+      .toBeGreaterThanOrEqual(before + 4n * MOB);
+  });
+
+  // The desktop wallet saves the `result`, and reads these fields from the signed file (mobilecoinofficial/desktop-wallet
+  // 1.9.2, SendReceivePage.presenter.tsx and BurnTokens.view.tsx).
+  test.each([
+    ["build_unsigned_transaction", { recipient_public_address: recipient }],
+    ["build_unsigned_burn_transaction", {}],
+  ])("signs the result of %s into a request that the desktop wallet can import", async (method, params) => {
+    const { result } = await call(method, { account_id: accountId, amount, ...params });
+    const request = await runSigner("sign-tx", result, "--as-request");
+    expect(request).toMatchObject({ method: "submit_transaction", params: { account_id: accountId } });
+    expect(request.params.tx_proposal).toMatchObject({
+      fee_amount: { value: "400000000" },
+      payload_txos: [{ amount, recipient_public_address_b58: expect.any(String) }],
+    });
+    await expectPaid(await post(request));
+  });
+
+  test("does not change the output for a whole response", async () => {
+    const response = await build(MOB);
+    const expected = await runSigner("sign-tx", response);
+    // Signatures are randomized.
+    expected.params.tx_proposal.tx_proto = expect.any(String);
+    expect(await runSigner("sign-tx", response, "--as-request")).toEqual(expected);
+  });
+
+  test("signs a bare proposal into a request without an account", async () => {
+    const { result } = await build(MOB);
+    const request = await runSigner("sign-tx", result.unsigned_tx_proposal, "--as-request");
+    expect(Object.keys(request.params)).toEqual(["tx_proposal"]);
+    expect(await post(request)).toHaveProperty("result.transaction_log", null);
+    const { prefix } = txCodec.decode(hexToBytes(request.params.tx_proposal.tx_proto));
+    const publicKey = prefix.outputs[0]!.publicKey;
+    await expect
+      .poll(() => call("get_txo_block_index", { public_key: bytesToHex(publicKey) }))
+      .toHaveProperty("result");
+  });
 });
 
 test("error responses and damaged proposals are rejected with the reason", async () => {

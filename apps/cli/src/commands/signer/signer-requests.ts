@@ -53,18 +53,29 @@ export function readSyncRequest(json: string, name: string): SignerRequest<TxoSy
  *
  * @param name The file, for error messages.
  * @param keys The key holder that authenticates a blueprint's memos.
+ * @param asRequest Whether the response is a whole `submit_transaction` request, regardless of the input's format.
  * @throws DocumentError, TransactionError, CliError
  */
 export async function readSignRequest(
   json: string,
   name: string,
   keys: KeyHolder,
+  asRequest = false,
 ): Promise<SignerRequest<TxSignRequest, TxSignResponse>> {
   const { body, isJsonRpc } = unwrap(json, name);
   const isBlueprint = body.has("tx_blueprint_proposal") || body.has("tx_blueprint_proto_bytes_hex");
   const inner = body.get(isBlueprint ? "tx_blueprint_proposal" : "unsigned_tx_proposal");
   if (!isBlueprint && inner === undefined && !body.has("unsigned_tx_proto_bytes_hex")) {
-    return { request: txSignRequestFile.parse(json, { name }), formatResponse: txSignResponseFile.format };
+    const request = txSignRequestFile.parse(json, { name });
+    if (asRequest) {
+      throw new CliError(
+        `--as-request needs a transaction proposal, but ${name} is a signing request for acceptSigned`,
+        {
+          advice: "nothing was signed; omit --as-request, or pass the result of build_unsigned_transaction",
+        },
+      );
+    }
+    return { request, formatResponse: txSignResponseFile.format };
   }
   const proposal = isBlueprint
     ? await readBlueprintProposal(inner ?? body, name, keys)
@@ -75,9 +86,9 @@ export async function readSignRequest(
     request: txSignRequest(proposal.unsigned, new Uint8Array(32)),
     formatResponse(response) {
       const signed = signedProposal(proposal, response, name);
-      if (inner === undefined) return formatJson(signed);
+      if (inner === undefined && !asRequest) return formatJson(signed);
       const params = new Map([...[...body].filter(([key]) => key === "account_id"), ["tx_proposal", signed]]);
-      return formatJson(isJsonRpc ? jsonRpcRequest("submit_transaction", params) : params);
+      return formatJson(isJsonRpc || asRequest ? jsonRpcRequest("submit_transaction", params) : params);
     },
   };
 }
