@@ -1,4 +1,5 @@
 import { formatAmount, type Token } from "@mobilecoin-ts/sdk";
+import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import { formatMobUri } from "@mobilecoin-ts/wire";
 import { html, raw } from "hono/html";
 import { encodeQR } from "qr";
@@ -161,6 +162,8 @@ function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
   const code = encodeRequest(invoice, remaining);
   const link = formatMobUri(code);
   const address = printableAddress(invoice.address);
+  // Signal sends only MOB, and an address does not specify a token.
+  const addressTitle = invoice.amount.tokenId === MOB_TOKEN_ID ? text.payWithSignal : text.payByAddress;
   const renderField = (id: "amount" | "address" | "code", value: string) => html`<div class="field">
     <span class="note" id="${id}-name">${text[id]}</span>
     <button class="scripted" data-copy="${id}" data-done="${text.copied}" aria-describedby="${id}-name" aria-live="polite">${text.copy}</button>
@@ -176,7 +179,7 @@ function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
     <a class="button app ${webLink ? "" : "main"}" href="${link}">${text.openApp}</a>
     <button class="button scripted" data-copy="code" data-done="${text.copied}" aria-live="polite">${text.copyCode}</button>
     <details id="by-address">
-      <summary>${text.payByAddress}</summary>
+      <summary>${addressTitle}</summary>
       <dl>${renderAmount(text.amountDue, invoice, remaining, context)}</dl>
       ${renderQr(address, text.addressQrCode)}
       <p class="note">${text.addressAdvice}</p>

@@ -50,6 +50,32 @@ test("the page shows one invoice as text, and requests the remaining amount unti
   expect(await readRequest(unpaid.id)).toBeUndefined();
 });
 
+test.for([
+  ["MOB", 0n, true],
+  ["eUSD", 1n, false],
+  ["an unknown token", 77n, false],
+] as const)(
+  "only a MOB invoice names Signal, which sends no other token: %s",
+  async ([, tokenId, namesSignal]) => {
+    await using shop = await TestShop.open();
+    const invoice = await shop.create("a", { amount: { value: "100", token_id: `${tokenId}` } });
+    await synced(shop.engine, shop.ledger);
+    for (const [payments, revision] of [
+      [[], "open 0"],
+      [[30n], "partly_paid 1"],
+    ] as const) {
+      await shop.pay(invoice, payments, tokenId);
+      for (const language of LANGUAGES) {
+        const response = await fetch(`${invoice.checkout_url}?lang=${language}`);
+        const page = await response.text();
+        expect(page).toContain(`data-revision="${revision}"`);
+        expect(page).toContain(MESSAGES[language].addressQrCode);
+        expect(/\bSignal\b/.test(page)).toBe(namesSignal);
+      }
+    }
+  },
+);
+
 test("the page names the shop, links to it and to the web wallet, and uses the payer's language", async () => {
   await using shop = await TestShop.open();
   for (const return_url of ["javascript:alert(1)", "//shop.invalid", "https://", "data:text/html,a"])
