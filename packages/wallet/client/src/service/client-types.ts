@@ -171,7 +171,8 @@ export interface ServiceClient {
      */
     import(params: Params<"import_account">, options?: RequestOptions): Promise<Account>;
     /**
-     * Returns an account with its balances and the block heights that they apply to.
+     * Returns an account with its balances and the block heights that they apply to. During an import or a rescan, the
+     * balances are incomplete, and `account.next_block_index` shows the progress.
      *
      * It calls the JSON-RPC method `get_account_status` at `POST /wallet/v2`, and needs the `read` scope.
      *
@@ -179,7 +180,6 @@ export interface ServiceClient {
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The account's status. It has a balance only for the tokens that the account has held.
      * @throws `AccountNotFound` if the service has no account with this id.
-     * @throws `Resyncing` if the account is rescanning the ledger.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
      * ```ts

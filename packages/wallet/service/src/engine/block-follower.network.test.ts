@@ -1,5 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { createLogger } from "@mobilecoin-ts/service";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { ManualPolls } from "../testing/manual-polls.ts";
@@ -20,6 +21,21 @@ async function openIdleEngine(options: Parameters<typeof testEngine>[0], count: 
   for (let i = 0; i < count; i++) await engine.createAccount();
   await settle();
   return { engine, settle };
+}
+
+/** Returns the block count from which an account would resume after a crash. */
+async function readSavedBlockCount(
+  store: Store,
+  account: AccountKey,
+  network: MemoryLedger,
+): Promise<bigint> {
+  const crashed = memoryStore();
+  for (const name of await store.names("")) {
+    const bytes = await store.get(name);
+    await crashed.update(name, () => bytes);
+  }
+  await using wallet = await openWallet({ account, network, store: crashed });
+  return wallet.blockCount;
 }
 
 test("idle accounts share one read of a block, and do not sync", async () => {
@@ -76,19 +92,46 @@ test("an idle account saves its state rarely, and a crash costs a bounded rescan
     await settle();
   }
   expect(writes.mock.calls.length).toBeLessThan(5);
-
-  const crashed: Store = memoryStore();
-  for (const name of await store.names("")) {
-    const bytes = await store.get(name);
-    await crashed.update(name, () => bytes);
-  }
-  await using wallet = await openWallet({
-    account: engine.accounts[0]!.secrets().accountKey!,
-    network,
-    store: crashed,
-  });
-  expect(wallet.blockCount).toBeGreaterThanOrEqual(261n - 128n);
+  const saved = await readSavedBlockCount(store, engine.accounts[0]!.secrets().accountKey!, network);
+  expect(saved).toBeGreaterThanOrEqual(261n - 128n);
 });
+
+test.each([
+  { task: "import", networkLead: 0n },
+  { task: "rescan", networkLead: 0n },
+  { task: "import", networkLead: 50n },
+])(
+  "a finished $task is saved before its account is current, with $networkLead blocks left to download",
+  async ({ task, networkLead }) => {
+    const network = ledgerOfStrangers(1);
+    for (let i = 0; i < 40; i++) network.append([]);
+    const state = await network.networkState();
+    Object.assign(network, { heights: async () => state });
+    vi.spyOn(network, "networkState").mockResolvedValue({ ...state, blockCount: 41n + networkLead });
+    const store = memoryStore();
+    let now = 0;
+    const polls = new ManualPolls(() => now);
+    await using engine = await testEngine({ network, store, ...polls.options });
+    const accountKey = AccountKey.random();
+    const account = await engine.importAccount({ accountKey });
+    if (task === "rescan") {
+      await polls.settle(engine, network);
+      await account.resync();
+    }
+    // A periodic save in the middle of the scan postpones the next one.
+    const readBlocks = network.blocks.bind(network);
+    vi.spyOn(network, "blocks").mockImplementation(async function* (from, to) {
+      for await (const block of readBlocks(from, to)) {
+        if (block.index === 20n) now += 11_000;
+        yield block;
+      }
+    });
+
+    do await polls.poll();
+    while (engine.syncStatus.scanningAccountIds?.length !== 0);
+    expect(await readSavedBlockCount(store, accountKey, network)).toBe(41n);
+  },
+);
 
 test("a scan pauses while the tables are behind", async () => {
   const network = ledgerOfStrangers(1);

@@ -33,7 +33,6 @@ import { type AccountKeys, type AccountRecord, keysOf, storedKeys } from "../mod
 import { accountIdOf } from "../model/txo-id.ts";
 import { openAuditEntries } from "../storage/audit-entries.ts";
 import { type Connection, read, stream } from "../storage/database/program.ts";
-import { MigratedRows } from "../storage/migrated-rows.ts";
 import type { EngineRecords } from "../storage/stored-value.ts";
 import type { Tables } from "../storage/tables.ts";
 import { requireIndexLimit, requireNewKeys, requireVisibleToFog } from "./accounts/admission.ts";
@@ -62,6 +61,7 @@ import { createReads, readCurrent } from "./views/reads.ts";
 import { EngineListMethods, type ListSource } from "./views/sync-lists.ts";
 import type { AccountContext } from "./wallet/account-wallet.ts";
 import { FailureFinality } from "./wallet/failure-finality.ts";
+import { findTransaction } from "./wallet/find-transaction.ts";
 import type { HardwareWallet } from "./wallet/hardware-wallet.ts";
 import { RestoreHorizon } from "./wallet/restore-horizon.ts";
 import { WithdrawalFeed } from "./withdrawals/withdrawal-feed.ts";
@@ -394,14 +394,9 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
 
   async transaction(logId: string): Promise<Tx | undefined> {
     const { queries } = this.#context;
-    const { accountId, idempotencyKey } =
-      (await readCurrent(this.#context, () => queries.logs.show(logId))) ?? logNotFound(logId);
-    const { wallet, payments } = this.account(accountId).opened;
-    const built =
-      (await wallet.payment(idempotencyKey)) && (await payments.exportTransaction(idempotencyKey));
-    if (built !== undefined) return "tx" in built ? built.tx : undefined;
-    const { connection, tables } = this.#options;
-    return read(connection, new MigratedRows(tables, accountId).findTransaction(idempotencyKey));
+    const log = (await readCurrent(this.#context, () => queries.logs.show(logId))) ?? logNotFound(logId);
+    const { wallet, payments } = this.account(log.accountId).opened;
+    return findTransaction(this.#context, wallet, log, (key) => payments.exportTransaction(key));
   }
 
   async statement(accountId: string, range: StatementRange): Promise<Statement> {

@@ -272,7 +272,7 @@ export interface ServiceAccount extends AccountLists {
   /** Whether every payment must specify the subaddress to spend from. */
   readonly requiresSpendSubaddress: boolean;
   readonly firstBlockIndex: BlockIndex;
-  /** The index of the next block to scan for the account. */
+  /** The index of the next block to scan. During a rescan, it stays below the ledger's height. */
   readonly nextBlockIndex: BlockIndex;
   /** The index of the next address to assign. */
   readonly nextSubaddressIndex: bigint;

@@ -162,7 +162,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   get nextBlockIndex(): BlockIndex {
-    return this.#opened.blockCount + 0n;
+    const { blockCount } = this.#opened;
+    if (!this.isResyncing) return blockCount + 0n;
+    // Clients take the ledger's height for the end of a rescan, whose last steps follow the last block.
+    const { local } = this.#context.heights();
+    return findEarliest(blockCount, local > 0n ? local - 1n : 0n);
   }
 
   /**
@@ -170,7 +174,8 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
    * through Fog, the blocks before the account's first block also count as scanned.
    */
   get scannedBlockCount(): BlockIndex {
-    return this.nextBlockIndex === 0n ? this.firstBlockIndex : this.nextBlockIndex;
+    const { blockCount } = this.#opened;
+    return blockCount === 0n ? this.firstBlockIndex : blockCount + 0n;
   }
 
   get nextSubaddressIndex(): bigint {
@@ -243,9 +248,12 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     return this.#record.isInStep;
   }
 
-  /** Records that the account has scanned all available blocks. */
+  /** Records that the account has scanned all available blocks, once a restart would not have to scan them again. */
   async markCaughtUp(): Promise<void> {
-    if (!this.isInStep) await this.#change({ isResyncing: false, isInStep: true });
+    if (this.isInStep) return;
+    const opened = this.#opened;
+    await opened.save();
+    if (!opened.isClosed) await this.#change({ isResyncing: false, isInStep: true });
   }
 
   secrets(): AccountSecrets {

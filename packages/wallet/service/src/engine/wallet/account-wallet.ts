@@ -1,5 +1,4 @@
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
-import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type Clock, pause, TaskQueue } from "@mobilecoin-ts/runtime";
 import {
   type LedgerHeights,
@@ -11,15 +10,12 @@ import {
 } from "@mobilecoin-ts/sdk";
 import type { ExternalSubaddresses } from "@mobilecoin-ts/sdk/internal";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
-import { txoSyncResponseFile } from "@mobilecoin-ts/transaction/offline";
 import type { EngineHeights, RecoveryProgress } from "../../model/engine.ts";
 import type { AccountKeys } from "../../model/records/account-record.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
 import { isPlaced, type OwnTxo, stateOf } from "../../model/records/own-txo.ts";
-import { accountIdOf } from "../../model/txo-id.ts";
 import { collect, read, stream } from "../../storage/database/program.ts";
 import { mapEntries } from "../../storage/database/table.ts";
-import { MigratedRows } from "../../storage/migrated-rows.ts";
 import type { EngineRecords } from "../../storage/stored-value.ts";
 import type { Totals } from "../../storage/tables.ts";
 import { AccountDeposits } from "../indexing/account-deposits.ts";
@@ -36,6 +32,7 @@ import { AccountTxos } from "./account-txos.ts";
 import type { FailureFinality } from "./failure-finality.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
 import type { RestoreHorizon } from "./restore-horizon.ts";
+import { StoredKeyImages } from "./stored-key-images.ts";
 
 /** The number of blocks after which an idle wallet syncs in full and saves its state. It bounds the rescan after a crash. */
 const BLOCKS_PER_SAVE = 128n;
@@ -151,8 +148,7 @@ export class AccountWallet {
   #repairs = 0;
   #isReverted = false;
   #hasStaleRows = false;
-  /** The hex public keys of the unverified outputs that have not been looked up among the migrated key images. */
-  readonly #unverified = new Set<string>();
+  readonly #keyImages: StoredKeyImages;
 
   private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet, totals: Totals) {
     this.owner = owner;
@@ -160,6 +156,7 @@ export class AccountWallet {
     this.skipsBlocks = this.scanStart > owner.firstBlock;
     this.txos = new AccountTxos(!(owner.keys instanceof AccountKey), (txo) => this.isChecking(txo));
     this.#context = context;
+    this.#keyImages = new StoredKeyImages(owner, context, wallet, this.txos);
     this.savedBlockCount = wallet.blockCount;
     this.isFirstSync = wallet.blockCount === 0n || totals.outputSource === "";
     const usesFogView = this.skipsBlocks || ["fogOnly", "recovered"].includes(wallet.coverage.kind);
@@ -176,7 +173,10 @@ export class AccountWallet {
           this.deposits.note(txos, arrivals);
           context.onActivity(owner.id);
         },
-        onLog: context.onLog,
+        onLog: (log) => {
+          this.#keyImages.noteLog(log);
+          context.onLog(log);
+        },
       },
       totals,
     );
@@ -199,8 +199,7 @@ export class AccountWallet {
       output: ({ output }) => {
         const txo: OwnTxo = output;
         this.txos.put(txo);
-        if (stateOf(txo) === "unverified") this.#unverified.add(bytesToHex(txo.txOut.publicKey));
-        else if (this.#unverified.size > 0) this.#unverified.delete(bytesToHex(txo.txOut.publicKey));
+        this.#keyImages.noteOutput(txo);
         // Without key images, the only sign of a spend is its change, which never has a sender memo.
         const mayBeChange = stateOf(txo) === "unverified" && txo.memoPayload?.[0] !== SENDER_MEMO_CATEGORY;
         this.#add({ txo, isExternal: mayBeChange || (txo.spentIn !== undefined && !this.txos.isHeld(txo)) });
@@ -284,6 +283,7 @@ export class AccountWallet {
   /** Whether there are new subaddresses to look up through Fog, unindexed changes or unsettled payments. */
   get needsSync(): boolean {
     if (!this.index.totals.hasCaughtUp && this.hasCaughtUp) return true;
+    if (this.#keyImages.hasBacklog) return true;
     // Sending a payment also syncs the wallet, but settles only that payment.
     return this.#needsSync || this.payments.hasBacklog || this.#settledCount !== this.wallet.blockCount;
   }
@@ -300,7 +300,7 @@ export class AccountWallet {
 
   /** Makes the next sync look up all unverified outputs among the migrated key images. */
   retryKeyImages(): void {
-    for (const { txOut } of this.txos.unverified) this.#unverified.add(bytesToHex(txOut.publicKey));
+    for (const txo of this.txos.unverified) this.#keyImages.noteOutput(txo);
   }
 
   get settledCount(): BlockCount | undefined {
@@ -369,15 +369,16 @@ export class AccountWallet {
             error instanceof SdkError && error.is("StoredState") && error.data.reason === "reverted";
           throw error;
         });
-      await this.#applyMigratedKeyImages();
-      this.startScan();
       await this.payments.retryAll(this.#context.onFailure);
+      await this.#keyImages.apply(this.#closing.signal);
+      this.startScan();
       await this.#flush();
       // Fog ledger sees the requests, and any incoming payment can look like the change of a view-only account.
       const hidesArrivals = this.#context.ledger.isOverFog && !(this.owner.keys instanceof AccountKey);
       if (this.index.totals.hasExternalSpend || (hidesArrivals && blockCount !== this.#settledCount))
         await this.#reconcileFailures();
       if (!this.index.totals.hasCaughtUp && this.#reachesNetwork(blockCount)) {
+        await this.wallet.save();
         this.index.add({ totals: { hasCaughtUp: true } });
         await this.#context.writer.flush();
       }
@@ -390,6 +391,13 @@ export class AccountWallet {
       this.#settledCount = blockCount;
       this.#finishedLookups = lookups;
       this.#needsSync = this.#lookups !== lookups;
+    });
+  }
+
+  /** Saves the wallet's state, unless the wallet is closed: a rescan may have replaced that state. */
+  save(): Promise<void> {
+    return this.#syncs.run(async () => {
+      if (!this.isClosed) await this.wallet.save();
     });
   }
 
@@ -546,26 +554,6 @@ export class AccountWallet {
     this.#context.onActivity(this.owner.id);
     if (this.#deferred === undefined) this.index.add(update);
     else this.#deferred.push(update);
-  }
-
-  /** Passes migrated key images to the wallet, which accepts them only for outputs that it has found. */
-  async #applyMigratedKeyImages(): Promise<void> {
-    const { connection, tables } = this.#context;
-    const { id, keys } = this.owner;
-    if (this.#unverified.size === 0) return;
-    const names = [...this.#unverified];
-    this.#unverified.clear();
-    try {
-      const publicKeys = names.map((name) => hexToBytes(name));
-      const txos = await new MigratedRows(tables, id).findKeyImages(connection, publicKeys);
-      const accountId = hexToBytes(accountIdOf(keys.defaultSubaddress));
-      if (txos.length > 0) await this.wallet.acceptKeyImages(txoSyncResponseFile.format({ accountId, txos }));
-    } catch (error) {
-      this.#needsSync = true;
-      for (const name of names)
-        if (this.txos.find(hexToBytes(name))?.keyImage === undefined) this.#unverified.add(name);
-      throw error;
-    }
   }
 
   async #startIndexing(outputSource: string): Promise<void> {

@@ -14,7 +14,6 @@ import { accountModel, coverageModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
 import * as take from "../values/parameters.ts";
-import { settled } from "./settled.ts";
 import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 const accountStatus = (name: "get_account_status" | "get_balance", summary: string) =>
@@ -48,7 +47,7 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
       ),
     },
     run(context, { accountId }) {
-      const account = settled(context.engine, accountId);
+      const account = context.engine.account(accountId);
       // Some clients of full-service, which always has a ledger, reject additional members.
       const { isOverFog, verifiesBlocks } = context.engine.ledger;
       const hasNoLedger = isOverFog || verifiesBlocks;

@@ -22,7 +22,6 @@ import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
 import { findAssigned } from "./find-assigned.ts";
 import { listAddresses } from "./paginate.ts";
-import { settled } from "./settled.ts";
 import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 /** Returns an assigned address for a payer. @throws WalletServiceError `AddressNotFound`, `InvalidArgument` */
@@ -139,7 +138,7 @@ export const addressMethods = [
     async run(context, { address }) {
       const { engine } = context;
       const assigned = await findAssigned(engine, address);
-      const account = settled(engine, assigned.accountId);
+      const account = engine.account(assigned.accountId);
       return {
         address: assigned,
         accountBlockHeight: account.nextBlockIndex,

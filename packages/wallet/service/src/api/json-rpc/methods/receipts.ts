@@ -30,7 +30,6 @@ import { txProposalParameter } from "../models/tx-proposal.ts";
 import { txoModel } from "../models/txo.ts";
 import * as take from "../values/parameters.ts";
 import { findAssigned } from "./find-assigned.ts";
-import { settled } from "./settled.ts";
 
 export const maskedAmountFields = {
   commitment: described(hex, about.commitment),
@@ -115,7 +114,7 @@ export async function checkReceiptAt(
   const pending = { receiptTransactionStatus: "TransactionPending", txo } as const;
   if (txo === undefined || (txo.receivedBlockIndex === undefined && txo.status !== "secreted"))
     return pending;
-  const { viewPrivateKey } = settled(engine, accountId).secrets().viewAccountKey;
+  const { viewPrivateKey } = engine.account(accountId).secrets().viewAccountKey;
   const status = statusOf(receipt, txo, viewPrivateKey);
   // The payer's account may scan the block before the payee's account does.
   const isUnscanned = status === "TransactionSuccess" && txo.receivedBlockIndex === undefined;

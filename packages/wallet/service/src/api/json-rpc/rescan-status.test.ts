@@ -1,0 +1,59 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import { AccountWallet } from "../../engine/wallet/account-wallet.ts";
+import { ApiClient } from "../../testing/api-client.ts";
+import { MOB } from "../../testing/test-engine.ts";
+import { openV1Wallet } from "../../testing/v1-wallet.ts";
+
+test.each([
+  { step: "sync", next: "0", unspent: undefined },
+  { step: "save", next: "1", unspent: `${3n * MOB}` },
+] as const)(
+  "status methods show progress while a rescan waits for its $step",
+  async ({ step, next, unspent }) => {
+    await using wallet = await openV1Wallet();
+    const { account_id, address } = await wallet.account([3n * MOB]);
+    const v1 = wallet.client;
+    const v2 = new ApiClient(wallet.engine);
+    await expect.poll(() => wallet.engine.syncStatus.isSynced).toBe(true);
+    const reached = Promise.withResolvers<void>();
+    const released = Promise.withResolvers<void>();
+    const held = vi.spyOn(AccountWallet.prototype, step).mockImplementation(() => {
+      reached.resolve();
+      return released.promise.then(() => Promise.reject(new Error("the step is repeated")));
+    });
+    onTestFinished(() => held.mockRestore());
+    await v2.call("resync_account", { account_id });
+    await reached.promise;
+
+    try {
+      for (const method of ["get_account_status", "get_balance"]) {
+        const status = await v2.call(method, { account_id });
+        expect(status).toMatchObject({ account: { next_block_index: next }, local_block_height: "2" });
+        expect(status.balance_per_token[0]?.unspent).toBe(unspent);
+      }
+      expect(await v2.call("get_address_status", { address })).toMatchObject({ account_block_height: next });
+      expect((await v2.call("get_wallet_status")).wallet_status.is_synced_all).toBe(false);
+      const balance = { account_block_height: next, is_synced: false, unspent_pmob: unspent ?? "0" };
+      expect(await v1.call("get_account_status", { account_id })).toMatchObject({ balance });
+      expect(await v1.call("get_balance_for_account", { account_id })).toMatchObject({ balance });
+      expect(await v1.call("get_balance_for_address", { address })).toMatchObject({ balance });
+
+      const payment = {
+        account_id,
+        recipient_public_address: address,
+        amount: { value: "1", token_id: "0" },
+      };
+      for (const [method, params] of [
+        ["get_txos", { account_id }],
+        ["build_and_submit_transaction", payment],
+      ] as const)
+        expect((await v2.refusal(method, params)).data).toMatchObject({ code: "Resyncing", retryable: true });
+    } finally {
+      held.mockRestore();
+      released.resolve();
+    }
+
+    expect(await wallet.unspent({ account_id })).toBe(3n * MOB);
+    expect((await v2.call("get_txos", { account_id })).txo_ids).toHaveLength(1);
+  },
+);
