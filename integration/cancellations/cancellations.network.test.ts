@@ -1,5 +1,6 @@
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { expect, test, vi } from "vitest";
+import { PayoutGuard } from "../../packages/wallet/service/src/guard/payout-guard.ts";
 import { eventually } from "../../packages/wallet/service/src/testing/eventually.ts";
 import { FEE, MOB } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { checkFinalCancellations, openExchange, STOPPED } from "./exchange.ts";
@@ -103,6 +104,29 @@ test("a cancel ends the calls that are waiting for the network", async () => {
   expect(await late).toMatchObject(STOPPED);
   expect(await Promise.all(cancelling)).toMatchObject([{ outcome: "unpaid" }, { outcome: "unpaid" }]);
   expect([await listApprovals(), ledger.proposed]).toEqual([[], []]);
+});
+
+test("a call that a cancel has ended requests no approval once the network responds", async () => {
+  const { cancel, call, order, getEngine, listApprovals } = await openExchange();
+  const engine = getEngine();
+  const state = await engine.networkState();
+  const { promise, resolve } = Promise.withResolvers<typeof state>();
+  const stalled = vi.spyOn(engine, "networkState").mockReturnValue(promise);
+  const building = call("build_transaction", order("a", 6n));
+  await eventually(() => expect(stalled).toHaveBeenCalled());
+  // The guard learns of the cancel only after the call has ended.
+  const { recordCancellation } = PayoutGuard.prototype;
+  vi.spyOn(PayoutGuard.prototype, "recordCancellation").mockImplementationOnce(async function (
+    this: PayoutGuard,
+    ...args
+  ) {
+    await building;
+    await recordCancellation.apply(this, args);
+    resolve(state);
+  });
+  expect(await cancel("a")).toMatchObject({ outcome: "unpaid" });
+  expect(await building).toMatchObject(STOPPED);
+  expect(await listApprovals()).toEqual([]);
 });
 
 test("a stop and a bar are stored while the service is offline, and survive a restore", async () => {

@@ -68,8 +68,8 @@ export class PayoutGuard {
   readonly #options: Options;
   readonly #log: AuditLog;
   readonly #decisions = new TaskQueue();
-  /** The calls in progress for each payment. */
-  readonly #callsInProgress = new Map<string, Set<PaymentCall>>();
+  /** The calls in progress for each payment. A call has another entry while one of its checks is running. */
+  readonly #callsInProgress = new Map<string, Set<{ readonly call: PaymentCall }>>();
 
   constructor(options: Options) {
     this.#options = options;
@@ -125,7 +125,7 @@ export class PayoutGuard {
    * @param isNew Whether the request changed anything. Otherwise, it may be a poll.
    */
   async recordCancellation(by: string, payment: PaymentId, isNew: boolean): Promise<void> {
-    for (const call of this.#callsInProgress.get(namePayment(payment)) ?? [])
+    for (const { call } of this.#callsInProgress.get(namePayment(payment)) ?? [])
       if (call.request.cancels === undefined) call.cancelledBy = by;
     const payout = { ...payment, payees: [], fee: undefined };
     await this.#decisions.run(async () => {
@@ -202,6 +202,8 @@ export class PayoutGuard {
 
   /** Checks a transaction against the API key's current settings, and again if they change during the check. */
   async #authorize(call: PaymentCall, outflow: Outflow): Promise<void> {
+    // A check that waits for the network can outlive its aborted call, and must still learn of a cancellation.
+    using _tracked = this.#track(call);
     const { engine, offlineSpending } = this.#options;
     const { fee, merges = 0 } = outflow;
     const multiplyFee = (count: number) => ({ ...fee, value: fee.value * BigInt(count) });
@@ -351,10 +353,11 @@ export class PayoutGuard {
   #track(call: PaymentCall): Disposable {
     const name = namePayment(call.payment);
     const calls = this.#callsInProgress.get(name) ?? new Set();
-    this.#callsInProgress.set(name, calls.add(call));
+    const entry = { call };
+    this.#callsInProgress.set(name, calls.add(entry));
     return {
       [Symbol.dispose]: () => {
-        calls.delete(call);
+        calls.delete(entry);
         if (calls.size === 0) this.#callsInProgress.delete(name);
       },
     };
