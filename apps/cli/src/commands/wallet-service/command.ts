@@ -13,6 +13,7 @@ import { examples, NETWORK_NAMES, parseSeconds, parseWholeNumber } from "../../o
 import { allowedHostOption, allowedOriginOption } from "../../server/allowed-callers.ts";
 import { addWalletServiceKeyCommands } from "./api-keys.ts";
 import { addApprovalCommands } from "./approvals.ts";
+import { findLedgerOnlyConflict, isSpecified } from "./ledger-only.ts";
 import { addMaintenanceCommands } from "./maintenance.ts";
 import { networkInEnvironment } from "./network-in-environment.ts";
 import type { WalletServiceOptions } from "./run-service.ts";
@@ -44,6 +45,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     "--lease-seconds": "MC_WALLET_LEASE_SECONDS",
     "--passphrase-file": "MC_PASSPHRASE_FILE",
     "--ledger-db": "MC_LEDGER_DB",
+    "--ledger-only": "MC_LEDGER_ONLY",
     "--tx-source-url": "MC_TX_SOURCE_URL",
     "--sync-ledger": "MC_SYNC_LEDGER",
     "--verify-blocks": "MC_VERIFY_BLOCKS",
@@ -99,6 +101,10 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     .option(
       "--ledger-db <folder>",
       "directory of the ledger; without --sync-ledger or --tx-source-url, another process must sync it",
+    )
+    .option(
+      "--ledger-only",
+      "serve only the ledger in --ledger-db, without a wallet or passphrase, as a public block explorer needs",
     )
     .option(
       "--ledger-db-bootstrap <folder>",
@@ -215,7 +221,8 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
     .action(async (parsed: WalletServiceOptions) => {
       const { conflictOf, runWalletService, warnAboutEnvFile } = await import("./run-service.ts");
       warnAboutEnvFile(terminal);
-      const conflict = conflictOf(parsed);
+      const conflict =
+        (parsed.ledgerOnly ? findLedgerOnlyConflict(command) : undefined) ?? conflictOf(parsed);
       if (conflict !== undefined) command.error(`error: ${conflict}`);
       const network = networkOf(parsed);
       if (lacksNetwork(parsed)) {
@@ -223,7 +230,14 @@ MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobil
           "error: required option '--network <name>' not specified, and --chain-id is not main, test or local",
         );
       }
-      return runWalletService(network === undefined ? parsed : { ...parsed, network }, terminal);
+      const optionalApis = {
+        grpc: !isSpecified(command, "mobilecoindListenUri"),
+        json: !isSpecified(command, "mobilecoindJsonPort"),
+      };
+      return runWalletService(
+        { ...parsed, ...(network !== undefined && { network }), optionalApis },
+        terminal,
+      );
     });
   requireOptionIf(command, "--network", () => lacksNetwork(command.opts()));
   // Treat blank variables as unset, except for those listed here. If a blank path fell back to its default, the service

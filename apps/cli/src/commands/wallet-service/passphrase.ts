@@ -17,6 +17,7 @@ export type Passphrases = readonly [string, ...string[]];
  * as a command-line argument, because other users of the machine can read arguments. Returns the normalized passphrase,
  * followed by the unnormalized form if it differs. Release 0.2 encrypted stores with the unnormalized form.
  *
+ * @param alternative Advice about running the command without a passphrase.
  * @throws CliError if no passphrase is provided, or if the store is new and the passphrase from the file or terminal is
  *   empty.
  */
@@ -24,6 +25,7 @@ export async function readPassphrases(
   location: StoreLocation,
   file: string | undefined,
   terminal: Terminal,
+  alternative?: string,
 ): Promise<Passphrases> {
   const variable = file === undefined ? process.env[VARIABLE] : undefined;
   // Checked only if needed, because a standby must be able to start while its database is unreachable.
@@ -33,7 +35,7 @@ export async function readPassphrases(
   else if (variable !== undefined) text = variable;
   else if (process.stdin.isTTY !== true) {
     throw new CliError("the wallet service has no passphrase", {
-      advice: `pass --passphrase-file, or set ${VARIABLE}`,
+      advice: `pass --passphrase-file, or set ${VARIABLE}${alternative === undefined ? "" : `; ${alternative}`}`,
     });
   } else if (await isNew())
     text = await promptWithConfirmation("Passphrase for the new wallet service: ", terminal);

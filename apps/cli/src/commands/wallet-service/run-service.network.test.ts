@@ -1,8 +1,13 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { get } from "node:http";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Writable } from "node:stream";
+import { AccountKey } from "@mobilecoin-ts/account";
+import { newOriginBlock } from "@mobilecoin-ts/ledger";
+import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { startWalletService } from "@mobilecoin-ts/wallet-service";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
@@ -25,8 +30,10 @@ afterEach(() => {
   rmSync(directory, { recursive: true });
 });
 
+const start = (...flags: readonly string[]) => startWith("--wallet-db", wallet, "--no-mobilecoind", ...flags);
+
 /** Runs the command until it listens or exits. `url` is undefined if it exited. */
-async function start(...flags: readonly string[]) {
+async function startWith(...flags: readonly string[]) {
   let output = "";
   const listening = Promise.withResolvers<string>();
   const sink = new Writable({
@@ -37,16 +44,7 @@ async function start(...flags: readonly string[]) {
       done();
     },
   });
-  const args = [
-    "wallet-service",
-    "--wallet-db",
-    wallet,
-    "--listen-port",
-    "0",
-    "--no-mobilecoind",
-    "--log",
-    "error",
-  ];
+  const args = ["wallet-service", "--listen-port", "0", "--log", "error"];
   const ended = runWords([...args, ...flags], { terminal: { out: sink, err: sink } }).then(
     () => undefined,
     (error: unknown) => void sink.write(describeFailure(error)),
@@ -143,6 +141,88 @@ describe("full-service's options", () => {
       );
     expect([await statusFor("wallet.shop.example"), await statusFor("other.example")]).toEqual([200, 403]);
   });
+});
+
+describe("--ledger-only", () => {
+  const startLedger = (...flags: readonly string[]) =>
+    startWith("--ledger-only", "--ledger-db", join(directory, "ledger"), "--no-mobilecoind", ...flags);
+
+  test("the error about a missing passphrase names the flag", async () => {
+    vi.stubEnv("MC_PASSWORD", undefined);
+    await using service = await start();
+    expect(service.output).toMatch(/has no passphrase.*--ledger-only/s);
+  });
+
+  test("serves a block explorer, and stores nothing for a visitor", async () => {
+    const origin = newOriginBlock([AccountKey.random().defaultSubaddress], 16);
+    const store = LedgerStore.open(join(directory, "ledger"), { create: true });
+    store.appendBlock(origin);
+    await store.close();
+    await using service = await startLedger("--allowed-origin", "*");
+    expect((await service.call("create_account")).error.data.details).toContain("--ledger-only");
+    const key = await fetch(new URL("/keys", service.url), {
+      method: "POST",
+      headers: { "content-type": "application/json", origin: "https://explorer.example" },
+      body: JSON.stringify({ name: "first", scopes: ["read", "manage"] }),
+    });
+    expect([key.status, key.headers.has("access-control-allow-origin")]).toEqual([404, true]);
+
+    const { blocks, block_contents: contents } = (await service.call("get_recent_blocks")).result;
+    expect(blocks).toMatchObject([{ index: "0" }]);
+    expect((await service.call("get_block", { block_index: "0" })).result.block).toEqual(blocks[0]);
+    const page = await service.call("get_blocks", { first_block_index: "0", limit: 5 });
+    expect(page.result.blocks).toEqual(blocks);
+    const found = await service.call("search_ledger", { query: contents[0].outputs[1].public_key });
+    expect(found.result.results).toMatchObject([{ tx_out: { global_tx_out_index: "1" } }]);
+    expect(existsSync("wallet-service")).toBe(false);
+  });
+
+  test("requires MC_API_KEY if it is set, and no passphrase", async () => {
+    vi.stubEnv("MC_PASSWORD", undefined);
+    vi.stubEnv("MC_API_KEY", "the key");
+    await using service = await startLedger();
+    expect((await service.call("version")).error.data.code).toBe("Unauthorized");
+    expect(await service.call("version", {}, { "x-api-key": "the key" })).toHaveProperty("result");
+  });
+
+  test.for([["--wallet-db", "wallet-service"], ["--standby"], ["--checkout-port", "0"], ["--verify-blocks"]])(
+    "rejects %s",
+    async (flags) => {
+      await using service = await startLedger(...flags);
+      expect(service.output).toContain(`runs no wallet, so it cannot be used with ${flags[0]}`);
+    },
+  );
+
+  test("rejects a wallet's variable, and a missing ledger", async () => {
+    vi.stubEnv("MC_LEDGER_ONLY", "true");
+    expect((await startWith("--no-mobilecoind")).output).toContain("requires a local ledger");
+    vi.stubEnv("MC_WALLET_DB", wallet);
+    expect((await startLedger()).output).toContain("cannot be used with --wallet-db (MC_WALLET_DB)");
+  });
+});
+
+test("mobilecoind's default ports may be in use, unless they are specified", async ({ skip }) => {
+  await using held = new AsyncDisposableStack();
+  for (const port of [4444, 4445]) {
+    const server = createServer().listen(port, "127.0.0.1");
+    await once(server, "listening").catch(() => skip(`another process has port ${port}`));
+    held.use(server);
+  }
+  await createStore("green cup");
+  {
+    await using service = await startWith("--wallet-db", wallet);
+    expect(await service.call("get_accounts")).toHaveProperty("result");
+    expect(service.output).not.toContain("mobilecoind's");
+  }
+  {
+    await using service = await startWith("--wallet-db", wallet, "--mobilecoind-json-port", "0");
+    expect(service.output.match(/mobilecoind's \w+ API/g)).toEqual(["mobilecoind's JSON API"]);
+  }
+  await using json = await startWith("--wallet-db", wallet, "--mobilecoind-json-port", "4445");
+  expect(json.output).toContain("cannot listen on 127.0.0.1:4445");
+  vi.stubEnv("MC_LISTEN_URI", "insecure-mobilecoind://127.0.0.1:4444/");
+  await using grpc = await startWith("--wallet-db", wallet);
+  expect(grpc.output).toContain("cannot listen on 127.0.0.1:4444");
 });
 
 describe("secrets", () => {

@@ -2,12 +2,15 @@ import { statSync } from "node:fs";
 import { parseEnv } from "node:util";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { copyOriginLedger } from "@mobilecoin-ts/ledger-store";
+import type { Network } from "@mobilecoin-ts/sdk";
 import {
   type EngineOptions,
   startT3Reports,
   startWalletService,
+  type WalletService,
   WalletServiceError,
 } from "@mobilecoin-ts/wallet-service";
+import { startLedgerService } from "@mobilecoin-ts/wallet-service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
 import { connectEmulator } from "../../ledger-device/emulator-transport.ts";
@@ -19,7 +22,7 @@ import {
 } from "../../network/network-source.ts";
 import { OfflineLedger } from "../../network/offline-ledger.ts";
 import type { DeviceOptions } from "../../options/device-options.ts";
-import { runServer } from "../../server/server-options.ts";
+import { runServer, type ServerRun } from "../../server/server-options.ts";
 import { warnIfSyncUnfinished } from "../../terminal/kept-blocks.ts";
 import { normalizeApiKey } from "../../terminal/secret-text.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
@@ -34,6 +37,7 @@ export interface WalletServiceOptions
     StoreOptions,
     DeviceOptions {
   readonly leaseSeconds: number;
+  readonly ledgerOnly?: boolean;
   readonly offline?: boolean;
   readonly validator?: string;
   readonly ledgerDbBootstrap?: string;
@@ -60,14 +64,29 @@ export interface WalletServiceOptions
   readonly mobilecoind: boolean;
   readonly mobilecoindListenUri: ServiceUri;
   readonly mobilecoindJsonPort: number;
+  /** Whether each of mobilecoind's APIs has its default address, because the operator did not specify one. */
+  readonly optionalApis: { readonly grpc: boolean; readonly json: boolean };
   readonly log: string;
 }
 
+/** The network and the API key, which are checked before the server starts. */
+interface Settings {
+  readonly network: Network | undefined;
+  readonly chainId: string;
+  readonly apiKey: string | undefined;
+}
+
+const SERVER = { logName: "mc_wallet_service", name: "Wallet Service", program: "mobilecoind", config: {} };
+
+const WITHOUT_WALLET =
+  "to serve only the ledger, as full-service does without --wallet-db, pass --ledger-only";
+
 /** Runs the wallet service until it is interrupted. @throws CliError for invalid options; any error from `startWalletService`. */
 export async function runWalletService(options: WalletServiceOptions, terminal: Terminal): Promise<void> {
+  if (options.ledgerOnly) return serveLedger(options, terminal);
   const { passphraseFile } = options;
   requireWalletDirectory(options.walletDb);
-  const read = () => readPassphrases(storeLocationOf(options), passphraseFile, terminal);
+  const read = () => readPassphrases(storeLocationOf(options), passphraseFile, terminal, WITHOUT_WALLET);
   let passphrases = await read();
   let { standby } = options;
   while ((await serve({ ...options, standby }, passphrases, terminal)) === "leaseLost") {
@@ -77,63 +96,46 @@ export async function runWalletService(options: WalletServiceOptions, terminal: 
   }
 }
 
+/** Runs a service without a wallet until it is interrupted. */
+async function serveLedger(options: WalletServiceOptions, terminal: Terminal): Promise<void> {
+  const settings = await readSettings(options);
+  await runServer({
+    ...SERVER,
+    id: ledgerDirectoryOf(options),
+    options,
+    async start(parts) {
+      const { network, ...served } = await openSources(options, settings, parts);
+      if ("openAccount" in network) throw new CliError("--ledger-only requires --ledger-db", { exitCode: 2 });
+      const service = parts.keep(await startLedgerService({ ...served, network }));
+      printAddresses(terminal, `${settings.network?.name ?? "offline use"} (ledger only)`, service);
+      return undefined;
+    },
+  });
+}
+
 /** Runs the wallet service until it is interrupted or loses the lease on its database. */
 async function serve(
   options: WalletServiceOptions,
   passphrases: Passphrases,
   terminal: Terminal,
 ): Promise<"stopped" | "leaseLost"> {
-  const {
-    walletDb,
-    walletDatabaseUrl,
-    listenHost: host,
-    listenPort: port,
-    depositsWebhookUrl,
-    deviceEmulator,
-    offline = false,
-  } = options;
-  const apiKey = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
+  const { walletDb, walletDatabaseUrl, depositsWebhookUrl, deviceEmulator } = options;
   const t3ApiKey = normalizeApiKey(options.t3ApiKey, "--t3-api-key");
-  const network =
-    offline || options.network === undefined ? undefined : await serviceNetwork(options.network, options);
-  const chainId = network?.chainId ?? (await offlineChainId(options));
+  const settings = await readSettings(options);
   const leaseLost = new AbortController();
   const changed = changedPassphrase(options.passphraseFile);
   await runServer({
-    logName: "mc_wallet_service",
-    name: "Wallet Service",
-    program: "mobilecoind",
+    ...SERVER,
     id: walletDb,
     options,
-    config: {},
     ended: leaseLost.signal,
-    async start({ keep, stop, logger, metrics }) {
+    async start(parts) {
+      const { keep, stop, logger } = parts;
       using migrationSource =
         options.takeOver === undefined ? undefined : await readWalletToMigrate(options.takeOver);
       if (options.standby)
         printLine(terminal, `Standby: waiting until no other service is using ${storeNameOf(options)}`);
-      const ledgerDb = ledgerDirectoryOf(options);
-      if (options.ledgerDbBootstrap !== undefined) {
-        await copyOriginLedger(ledgerDb, options.ledgerDbBootstrap, { signal: stop });
-      }
-      const sourceOptions = { ...options, recordsTimes: !options.watcherDb };
-      const source = network && keep(openNetworkSource(network, sourceOptions, logger, metrics));
-      const access = source?.access ?? keep(new OfflineLedger(ledgerDb, { create: true }));
-      if (access instanceof OfflineLedger) warnIfSyncUnfinished(access.store, logger);
-      if (access instanceof OfflineLedger && access.store.blockCount() === 0n) {
-        logger.warn(
-          `the ledger in ${ledgerDb} is empty: accounts and addresses can be created, but balances are unknown`,
-        );
-      }
-      const watching =
-        options.watcherDb &&
-        keep(
-          watchArchives(
-            options.watcherDb,
-            { ...options, txSourceUrl: source?.archives ?? [] },
-            { log: logger, metrics, ledger: source?.ledger },
-          ),
-        );
+      const served = await openSources(options, settings, parts);
       const onLeaseLost = (error: unknown): void => {
         if (stop.aborted) return;
         logger.error({ err: error }, "lost the lease on the wallet database; continuing as a standby");
@@ -141,21 +143,15 @@ async function serve(
       };
       const start = (passphrase: string) =>
         startWalletService({
-          ...{ folder: walletDb, passphrase, network: access, logger, metrics },
-          ...{ host, port, allowedHosts: options.allowedHost, allowedOrigins: options.allowedOrigin },
-          facts: { offline, chainId, peers: network?.consensus ?? [], txSources: source?.archives ?? [] },
-          signal: stop,
-          blockTimes: source?.times,
-          syncStall: source?.syncStall,
-          downloadProgress: source?.downloadProgress,
+          ...served,
+          folder: walletDb,
+          passphrase,
           ...(walletDatabaseUrl && {
             database: { url: walletDatabaseUrl, leaseMs: options.leaseSeconds * 1_000, signal: stop },
           }),
           ...(options.standby && { standby: { signal: stop } }),
-          ...(watching && { watcher: watching.db }),
           ...(migrationSource && { takesOver: migrationSource }),
           ...(deviceEmulator && { connectLedgerDevice: () => connectEmulator(deviceEmulator) }),
-          ...(apiKey && { apiKey }),
           ...(options.merge && { merging: options.merge }),
           ...(options.outputPool && { pool: options.outputPool }),
           ...(options.moveInvoiceFunds && {
@@ -173,10 +169,6 @@ async function serve(
               shopName: options.checkoutName,
               walletUrl: options.checkoutWalletUrl,
             },
-          }),
-          ...(options.mobilecoind && {
-            mobilecoind: options.mobilecoindListenUri,
-            mobilecoindJson: { host, port: options.mobilecoindJsonPort },
           }),
         });
       // Also try the new passphrase, because an earlier run with the same environment may already have changed it.
@@ -202,14 +194,90 @@ async function serve(
         });
         keep({ close: async () => reports[Symbol.asyncDispose]() });
       }
-      const name = network?.name ?? "offline use";
-      printLine(terminal, `Wallet service for ${name} at ${service.url}/wallet/v2 (Ctrl-C to stop)`);
+      printAddresses(terminal, settings.network?.name ?? "offline use", service);
       if (service.checkoutUrl !== undefined)
         printLine(terminal, `Checkout pages at ${service.checkoutUrl}/INVOICE_ID`);
       return undefined;
     },
   });
   return leaseLost.signal.aborted ? "leaseLost" : "stopped";
+}
+
+async function readSettings(options: WalletServiceOptions): Promise<Settings> {
+  const apiKey = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
+  const network =
+    options.offline || options.network === undefined
+      ? undefined
+      : await serviceNetwork(options.network, options);
+  return { network, chainId: network?.chainId ?? (await offlineChainId(options)), apiKey };
+}
+
+/** Opens the source of blocks and the watcher. Returns the options that a service takes with or without a wallet. */
+async function openSources(
+  options: WalletServiceOptions,
+  { network, chainId, apiKey }: Settings,
+  { keep, stop, logger, metrics }: Parameters<ServerRun["start"]>[0],
+) {
+  const { listenHost: host, listenPort: port, offline = false } = options;
+  const ledgerDb = ledgerDirectoryOf(options);
+  if (options.ledgerDbBootstrap !== undefined) {
+    await copyOriginLedger(ledgerDb, options.ledgerDbBootstrap, { signal: stop });
+  }
+  const sourceOptions = { ...options, recordsTimes: !options.watcherDb };
+  const source = network && keep(openNetworkSource(network, sourceOptions, logger, metrics));
+  const access = source?.access ?? keep(new OfflineLedger(ledgerDb, { create: true }));
+  if (access instanceof OfflineLedger) warnIfSyncUnfinished(access.store, logger);
+  if (access instanceof OfflineLedger && access.store.blockCount() === 0n) {
+    const effect = options.ledgerOnly
+      ? "there are no blocks to serve"
+      : "accounts and addresses can be created, but balances are unknown";
+    logger.warn(`the ledger in ${ledgerDb} is empty: ${effect}`);
+  }
+  const watching =
+    options.watcherDb &&
+    keep(
+      watchArchives(
+        options.watcherDb,
+        { ...options, txSourceUrl: source?.archives ?? [] },
+        { log: logger, metrics, ledger: source?.ledger },
+      ),
+    );
+  return {
+    network: access,
+    logger,
+    metrics,
+    host,
+    port,
+    allowedHosts: options.allowedHost,
+    allowedOrigins: options.allowedOrigin,
+    facts: { offline, chainId, peers: network?.consensus ?? [], txSources: source?.archives ?? [] },
+    signal: stop,
+    blockTimes: source?.times,
+    syncStall: source?.syncStall,
+    downloadProgress: source?.downloadProgress,
+    ...(watching && { watcher: watching.db }),
+    ...(apiKey && { apiKey }),
+    ...(options.mobilecoind && {
+      mobilecoind: options.mobilecoindListenUri,
+      mobilecoindJson: { host, port: options.mobilecoindJsonPort },
+      optionalApis: options.optionalApis,
+    }),
+  };
+}
+
+/** Prints the address of each API that runs. */
+function printAddresses(
+  terminal: Terminal,
+  name: string,
+  {
+    url,
+    mobilecoindUri,
+    mobilecoindJsonUrl,
+  }: Pick<WalletService, "url" | "mobilecoindUri" | "mobilecoindJsonUrl">,
+): void {
+  printLine(terminal, `Wallet service for ${name} at ${url}/wallet/v2 (Ctrl-C to stop)`);
+  if (mobilecoindUri !== undefined) printLine(terminal, `mobilecoind's gRPC API: ${mobilecoindUri.href}`);
+  if (mobilecoindJsonUrl !== undefined) printLine(terminal, `mobilecoind's JSON API: ${mobilecoindJsonUrl}`);
 }
 
 /** Returns a description of the conflict if the options cannot be used together. Otherwise, returns undefined. */

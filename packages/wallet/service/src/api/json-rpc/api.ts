@@ -4,10 +4,12 @@ import { type Counter, type Logger, silentLogger } from "@mobilecoin-ts/service"
 import { errorLocation, HttpError, parseJsonDocument } from "@mobilecoin-ts/service/http";
 import type { Caller, Guard } from "../../guard/guard.ts";
 import type { WalletEngine } from "../../model/engine.ts";
+import { describeExcluded, isLedgerCall } from "../shared/ledger-only.ts";
 import { isIdempotencyKeyName } from "../shared/parameter-names.ts";
 import type { Members } from "../shared/request-check.ts";
 import { formatJsonLine, isJsonText, type Json, type JsonText } from "../shared/values/json.ts";
 import { errorResponse, RpcError } from "./error.ts";
+import { WALLET_DISABLED } from "./full-service-errors.ts";
 import type { Method } from "./method.ts";
 import { readRequestOutcome, type SpendingRequest } from "./request-outcome.ts";
 import { type ResponseBody, readAhead } from "./response-body.ts";
@@ -21,6 +23,8 @@ export type CallGuard = Pick<Guard, "admit"> & Partial<Pick<Guard, "authenticate
 
 export interface ApiOptions {
   readonly methods: readonly Method[];
+  /** Whether to serve and list only those of `methods` that a ledger-only service allows. */
+  readonly isLedgerOnly?: boolean;
   readonly guard: CallGuard;
   readonly facts: ServiceFacts;
   /** The counter metric for the guard's decisions, by method and outcome. */
@@ -48,7 +52,10 @@ export class JsonRpcApi {
   readonly #logger: Logger;
 
   constructor(options: ApiOptions) {
-    this.methods = new Map(options.methods.map((method) => [method.name, method]));
+    const served = options.methods.filter(
+      ({ name }) => !options.isLedgerOnly || isLedgerCall("jsonRpc", name),
+    );
+    this.methods = new Map(served.map((method) => [method.name, method]));
     this.#options = options;
     this.#logger = options.logger ?? silentLogger;
   }
@@ -107,11 +114,7 @@ export class JsonRpcApi {
       if (typeof name !== "string") throw new RpcError("InvalidRequest", "the request has no method name");
       known.method = name;
       const method = this.methods.get(name);
-      if (method === undefined)
-        throw new RpcError(
-          "UnknownMethod",
-          "unknown method; send a GET request to this URL to list the methods",
-        );
+      if (method === undefined) throw this.#explainMissing(name);
       const outside = [
         ...outsideBody,
         ...[...request].filter(([name]) => name !== "params" && name !== "id"),
@@ -135,6 +138,15 @@ export class JsonRpcApi {
         spending && (await readRequestOutcome(spending, asInvalidRequest(error))),
       );
     }
+  }
+
+  #explainMissing(name: string): RpcError {
+    if (this.#options.methods.some((declared) => declared.name === name))
+      return new RpcError("Unavailable", describeExcluded(name), { fullService: WALLET_DISABLED });
+    return new RpcError(
+      "UnknownMethod",
+      "unknown method; send a GET request to this URL to list the methods",
+    );
   }
 
   async #admit(

@@ -45,6 +45,12 @@ export const VIEW_ONLY = database({
   details: "Account key is not available for a view only account",
 });
 
+/** The error of a full-service instance that has no `--wallet-db`. */
+export const WALLET_DISABLED = database({
+  serverError: "WalletFunctionsDisabled",
+  details: "Wallet functions are currently disabled",
+});
+
 const GIFT_PENDING = {
   serverError: "GiftCodeNotYetAvailable",
   details: "Cannot claim a gift code which has not yet landed in the ledger",

@@ -35,6 +35,8 @@ export interface JsonRpcOptions extends ServiceServerOptions {
   readonly upgrades?: Readonly<Record<string, UpgradeListener>>;
   /** The registry for the `wallet_service_calls_total` metric. */
   readonly metrics?: MetricsRegistry;
+  /** @internal Whether to serve only the ledger's methods. */
+  readonly isLedgerOnly?: boolean;
 }
 
 /**
@@ -64,7 +66,7 @@ export function startJsonRpc(options: JsonRpcOptions): Promise<HttpServer> {
     help: "JSON-RPC calls by method and by whether the API key was accepted. The method is unknown if the key is missing or invalid.",
     labels: ["method", "outcome"],
   });
-  const shared = { guard, facts, ...known({ logger, calls }) };
+  const shared = { guard, facts, ...known({ logger, calls, isLedgerOnly: options.isLedgerOnly }) };
   const app = httpApp();
   addPages(app, pages);
   app.get("/health", (c) => sendText(c, 200, ""));

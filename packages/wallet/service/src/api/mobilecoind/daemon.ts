@@ -40,12 +40,18 @@ export class Daemon {
     return this.#engine instanceof EngineLock ? this.#engine : undefined;
   }
 
+  /** Returns the open engine without reading its store. @throws ConnectError INTERNAL `PasswordNeeded` */
+  requireEngine(): WalletEngine {
+    const engine = this.#engine instanceof EngineLock ? this.#engine.engine : this.#engine;
+    if (engine === undefined) throw failed("PasswordNeeded", "the database is locked: call UnlockDb first");
+    return engine;
+  }
+
   /**
    * Returns the open engine and its monitors. @throws ConnectError INTERNAL `PasswordNeeded`; any error from the store.
    */
   async opened(): Promise<OpenDaemon> {
-    const engine = this.#engine instanceof EngineLock ? this.#engine.engine : this.#engine;
-    if (engine === undefined) throw failed("PasswordNeeded", "the database is locked: call UnlockDb first");
+    const engine = this.requireEngine();
     this.#open ??= open(engine);
     try {
       return await this.#open;

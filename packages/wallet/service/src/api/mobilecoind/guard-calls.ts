@@ -6,7 +6,7 @@ import { findCall } from "./calls/all-calls.ts";
 import { callerEngine } from "./paying-engine.ts";
 
 /** Checks the `x-api-key` of each call against the method's scope, and provides a view of the engine that is restricted to that key. */
-export function guardCalls(guard: Guard): Interceptor {
+export function guardCalls(guard: Pick<Guard, "admit">): Interceptor {
   return (next) => async (request) => {
     if (PUBLIC_SERVICES.has(request.service.typeName)) return next(request);
     const { name: method } = request.method;

@@ -1,6 +1,7 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
+import type { LedgerView } from "../../engine/ledger/ledger-tracker.ts";
 import type { EngineEvent, TransactionLog, WalletEngine } from "../../model/engine.ts";
 import type { SyncState } from "../../model/sync.ts";
 
@@ -11,33 +12,15 @@ const PREFIX = "wallet_service";
  * function.
  */
 export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, logger: Logger): () => void {
-  const gauge = (name: string, help: string, value: () => number) =>
-    metrics.gauge({ name: `${PREFIX}_${name}`, help, collect: (one) => one.set(value()) });
+  const gauge = createGauges(metrics);
+  const unobserveChain = observeChain(engine, metrics, logger);
+  const status = () => engine.syncStatus;
   const pending = new Set<string>();
   const loaded = (async () => {
     for await (const log of engine.reads.transactionLogs({ status: "pending" }))
       if (isPendingWork(log)) pending.add(namePayment(log));
   })().catch((err: unknown) =>
     logger.warn({ err }, "cannot count the payments that were pending at startup"),
-  );
-  gauge("network_blocks", "Number of blocks on the network", () => Number(engine.heights.network));
-  gauge("local_blocks", "Number of blocks that are available to this service", () =>
-    Number(engine.heights.local),
-  );
-  const status = () => engine.syncStatus;
-  gauge("synced_blocks", "Number of blocks that every account has scanned", () =>
-    Number(status().syncedBlockCount),
-  );
-  gauge("blocks_behind", "Number of network blocks that at least one account has not scanned", () =>
-    Number(status().blocksBehind),
-  );
-  gauge(
-    "lag_seconds",
-    "Time that a known block has been waiting to be scanned, in seconds",
-    () => status().lagSeconds,
-  );
-  gauge("ready", "1 if the service is keeping up with the network, otherwise 0", () =>
-    Number(status().isReady),
   );
   gauge(
     "uncertain_deposits",
@@ -73,21 +56,52 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   });
   // Prometheus detects an increase only in a series that already exists.
   for (const outcome of ["failed", "signed"]) payments.inc({ outcome }, 0);
-  const failures = metrics.counter({
-    name: `${PREFIX}_network_failures_total`,
-    help: "Failed requests to the ledger or to nodes",
-  });
   const noteLog = (log: TransactionLog): void => {
     if (isPendingWork(log)) pending.add(namePayment(log));
     // Count only transitions out of `pending`, because logs also change for other reasons.
     else if (log.status !== "pending" && pending.delete(namePayment(log)))
       payments.inc({ outcome: log.isCancelled ? "cancelled" : log.status });
   };
+  const unwatch = engine.watch((event) => {
+    if (event.type === "deposit") deposits.inc();
+    else if (event.type === "transactionLog") void loaded.then(() => noteLog(event.log));
+  });
+  return () => {
+    unobserveChain();
+    unwatch();
+  };
+}
+
+/** Reports how current the ledger is, and whether the network responds. Returns an unsubscribe function. */
+export function observeChain(engine: LedgerView, metrics: MetricsRegistry, logger: Logger): () => void {
+  const gauge = createGauges(metrics);
+  gauge("network_blocks", "Number of blocks on the network", () => Number(engine.heights.network));
+  gauge("local_blocks", "Number of blocks that are available to this service", () =>
+    Number(engine.heights.local),
+  );
+  const status = () => engine.syncStatus;
+  gauge("synced_blocks", "Number of blocks that every account has scanned", () =>
+    Number(status().syncedBlockCount),
+  );
+  gauge("blocks_behind", "Number of network blocks that at least one account has not scanned", () =>
+    Number(status().blocksBehind),
+  );
+  gauge(
+    "lag_seconds",
+    "Time that a known block has been waiting to be scanned, in seconds",
+    () => status().lagSeconds,
+  );
+  gauge("ready", "1 if the service is keeping up with the network, otherwise 0", () =>
+    Number(status().isReady),
+  );
+  const failures = metrics.counter({
+    name: `${PREFIX}_network_failures_total`,
+    help: "Failed requests to the ledger or to nodes",
+  });
   let isReachable = true;
   let wasMismatched = false;
   const note = (event: EngineEvent): void => {
-    if (event.type === "deposit") deposits.inc();
-    else if (event.type === "unreachable") {
+    if (event.type === "unreachable") {
       failures.inc();
       const { mismatch: reason } = status();
       if (reason !== undefined && !wasMismatched)
@@ -105,7 +119,7 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
     } else if (event.type === "blocks") {
       if (!isReachable) logger.info("the network is reachable again");
       isReachable = true;
-    } else void loaded.then(() => noteLog(event.log));
+    }
   };
   const chainStatus = reportChainStatus(metrics, "wallet-service", () => readChainStatus(engine));
   const unwatch = engine.watch(note);
@@ -115,6 +129,11 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   };
 }
 
+function createGauges(metrics: MetricsRegistry) {
+  return (name: string, help: string, value: () => number) =>
+    metrics.gauge({ name: `${PREFIX}_${name}`, help, collect: (one) => one.set(value()) });
+}
+
 const STATE_DEPENDENCIES: Partial<Record<SyncState, ChainStatus["waitingFor"]>> = {
   starting: "validators",
   unreachable: "validators",
@@ -122,7 +141,7 @@ const STATE_DEPENDENCIES: Partial<Record<SyncState, ChainStatus["waitingFor"]>> 
   storeUnavailable: "database",
 };
 
-function readChainStatus({ syncStatus, heights }: WalletEngine): ChainStatus {
+function readChainStatus({ syncStatus, heights }: LedgerView): ChainStatus {
   const { state, isReady, syncedBlockCount, networkBlockCount } = syncStatus;
   const waitingFor = STATE_DEPENDENCIES[state];
   return {

@@ -1,31 +1,22 @@
 import { wallClock } from "@mobilecoin-ts/runtime";
-import { type ListenAddress, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
+import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import type { HttpServer } from "@mobilecoin-ts/service/http";
-import { ServiceUri } from "@mobilecoin-ts/wire";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type CheckoutSettings, startCheckout } from "../../api/checkout/start-checkout.ts";
-import type { NetworkFacts } from "../../api/json-rpc/service-facts.ts";
 import { startJsonRpc } from "../../api/json-rpc/start-json-rpc.ts";
 import { known } from "../../api/json-rpc/values/known.ts";
-import { guardCalls } from "../../api/mobilecoind/guard-calls.ts";
-import { startMobilecoindJson } from "../../api/mobilecoind/json/gateway.ts";
-import { Mobilecoind } from "../../api/mobilecoind/mobilecoind.ts";
-import { startMobilecoind } from "../../api/mobilecoind/start-mobilecoind.ts";
 import type { ServiceServerOptions } from "../../api/shared/service-server.ts";
 import { Invoices } from "../../engine/invoices/invoices.ts";
 import type { WalletEngine } from "../../model/engine.ts";
 import { observeEngine } from "./engine-metrics.ts";
 import { type GuardedOptions, openGuarded } from "./open-guarded.ts";
+import { type MobilecoindApiOptions, serveMobilecoind } from "./serve-mobilecoind.ts";
 import { type HealthProblem, statusPages } from "./status-routes.ts";
 
 export interface ServeOptions
   extends Pick<GuardedOptions, "apiKey" | "depositsWebhookUrl">,
+    MobilecoindApiOptions,
     ServiceServerOptions {
-  /** The network details that `get_network_status` reports. */
-  readonly facts?: Partial<NetworkFacts>;
-  /** The address at which to serve mobilecoind's gRPC API. Default: not served. */
-  readonly mobilecoind?: ServiceUri | ListenAddress;
-  /** The address at which to serve mobilecoind's JSON gateway. Default: not served. */
-  readonly mobilecoindJson?: Pick<ServiceServerOptions, "host" | "port">;
   /** The settings for the checkout pages of invoices, which need no API key. Default: not served. */
   readonly checkout?: CheckoutSettings;
   readonly metrics?: MetricsRegistry;
@@ -54,7 +45,7 @@ export async function serveEngine(
   engine: WalletEngine,
   options: ServeOptions & Pick<GuardedOptions, "clock">,
 ): Promise<ServedEngine> {
-  const { facts = {}, host, port, allowedOrigins, allowedHosts, mobilecoind, mobilecoindJson } = options;
+  const { facts = {}, host, port, allowedOrigins, allowedHosts } = options;
   const { metrics = new MetricsRegistry(), logger = silentLogger } = options;
   await using parts = new AsyncDisposableStack();
   parts.defer(observeEngine(engine, metrics, logger));
@@ -83,25 +74,10 @@ export async function serveEngine(
   const { url } = keep(
     await startJsonRpc({ ...shared, ...known({ host, port }), network: facts, metrics, pages, upgrades }),
   );
-  let mobilecoindUri: ServiceUri | undefined;
-  let mobilecoindJsonUrl: string | undefined;
-  if (mobilecoind !== undefined || mobilecoindJson !== undefined) {
-    const daemon = new Mobilecoind({
-      engine,
-      chainId: facts.chainId ?? "",
-      peers: (facts.peers ?? []).map((uri) => new ServiceUri("consensusClient", uri)),
-      interceptors: [guardCalls(guard)],
-    });
-    if (mobilecoind !== undefined) {
-      const server = await startMobilecoind({ ...shared, mobilecoind: daemon, listen: mobilecoind, metrics });
-      mobilecoindUri = keep(server).uri;
-    }
-    if (mobilecoindJson !== undefined) {
-      const client = (apiKey: string | undefined) => daemon.clientFor(apiKey);
-      const server = await startMobilecoindJson({ ...shared, ...known(mobilecoindJson), client });
-      mobilecoindJsonUrl = keep(server).url;
-    }
-  }
+  const addresses = await serveMobilecoind(
+    { ...options, isLedgerOnly: false, engine, guard, metrics, logger },
+    keep,
+  );
   // Streams are ended first, because the servers would wait for them.
   parts.defer(() => guarded.close());
   const running = parts.move();
@@ -109,8 +85,7 @@ export async function serveEngine(
   const disconnect = async () => void (await Promise.all(servers.map((one) => one.close({ graceMs: 0 }))));
   return {
     url,
-    mobilecoindUri,
-    mobilecoindJsonUrl,
+    ...addresses,
     checkoutUrl: invoices.checkoutUrl,
     close,
     disconnect,

@@ -1,5 +1,6 @@
 import { addAbortListener } from "node:events";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
+import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { known } from "../../api/json-rpc/values/known.ts";
 import { type EngineOptions, openEngineOn } from "../../engine/open-engine.ts";
 import type { WalletEngine } from "../../model/engine.ts";
@@ -49,6 +50,10 @@ export interface WalletService extends AsyncDisposable {
   readonly url: string;
   /** The base URL of the checkout pages, if `checkout` is set. */
   readonly checkoutUrl: string | undefined;
+  /** @internal The address of mobilecoind's gRPC API, if it is served. */
+  readonly mobilecoindUri: ServiceUri | undefined;
+  /** @internal The URL of mobilecoind's JSON gateway, if it is served. */
+  readonly mobilecoindJsonUrl: string | undefined;
   /**
    * Aborts with WalletServiceError `LeaseLost` if the service loses the lease on its database. The service then drops
    * all connections and closes itself. Start it again as a standby.
@@ -117,6 +122,8 @@ export async function startWalletService(options: WalletServiceOptions): Promise
     engine,
     url: served.url,
     checkoutUrl: served.checkoutUrl,
+    mobilecoindUri: served.mobilecoindUri,
+    mobilecoindJsonUrl: served.mobilecoindJsonUrl,
     leaseLost,
     close,
     [Symbol.asyncDispose]: close,

@@ -11,33 +11,30 @@ import type { WalletEngine } from "../../../model/engine.ts";
 import type { BlockOutputs, LedgerBlock, LedgerReads } from "../../../model/ledger-reads.ts";
 import { failed, invalidArgument, notFound } from "../../shared/grpc-errors.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../../shared/proposals/api-messages.ts";
-import type { Daemon } from "../daemon.ts";
 import { call, rpc } from "./calls.ts";
 
 /** The value that represents an unknown timestamp. */
 const NO_TIMESTAMP = (1n << 64n) - 1n;
 
-const readEngine = async (daemon: Daemon) => (await daemon.opened()).engine;
-
 /** The methods that query any block or output in the ledger. */
 export const ledgerCalls = [
   call(rpc.getLedgerInfo, "read", async (_, daemon) => {
-    const block = await readLatest(await readEngine(daemon));
+    const block = await readLatest(daemon.requireEngine());
     return { blockCount: block.index + 1n, txoCount: block.firstTxOutIndex + BigInt(block.outputs.length) };
   }),
   call(rpc.getBlockInfo, "read", async ({ block: index }, daemon) => {
-    const { keyImages, outputs } = await (await readEngine(daemon)).ledger.block(index);
+    const { keyImages, outputs } = await daemon.requireEngine().ledger.block(index);
     return { keyImageCount: BigInt(keyImages.length), txoCount: BigInt(outputs.length) };
   }),
   call(rpc.getBlock, "read", async ({ block }, daemon) =>
-    blockResponse(await (await readEngine(daemon)).ledger.block(block)),
+    blockResponse(await daemon.requireEngine().ledger.block(block)),
   ),
   call(rpc.getLatestBlock, "read", async (_, daemon) => {
-    const from = await readEngine(daemon);
+    const from = daemon.requireEngine();
     return blockResponse(await from.ledger.block(findLatestIndex(from)));
   }),
   call(rpc.getBlocksData, "read", async ({ blocks }, daemon) => {
-    const from = await readEngine(daemon);
+    const from = daemon.requireEngine();
     const latest = await from.ledger.block(findLatestIndex(from));
     const results = [];
     for (const blockIndex of blocks) {
@@ -48,12 +45,12 @@ export const ledgerCalls = [
   }),
   call(rpc.getBlockIndexByTxPubKey, "read", async ({ txPublicKey }, daemon) => {
     const publicKey = txPublicKey?.data ?? new Uint8Array(0);
-    const block = await (await readEngine(daemon)).ledger.blockOfTxOut(publicKey);
+    const block = await daemon.requireEngine().ledger.blockOfTxOut(publicKey);
     if (block === undefined) throw failed("NotFound", "the ledger has no output with this public key");
     return { block };
   }),
   call(rpc.getTxOutResultsByPubKey, "read", async ({ txOutPublicKeys }, daemon) => {
-    const from = await readEngine(daemon);
+    const from = daemon.requireEngine();
     const { ledger } = from;
     if (txOutPublicKeys.some(({ data }) => data.length !== 32)) {
       throw invalidArgument("tx_out_public_keys", "each key must be 32 bytes");
@@ -79,7 +76,7 @@ export const ledgerCalls = [
     return { results, latestBlock: header && blockToApi(header) };
   }),
   call(rpc.getMixins, "read", async ({ numMixins, excluded }, daemon) => {
-    const { ledger } = await readEngine(daemon);
+    const { ledger } = daemon.requireEngine();
     const mixins = await ledger.mixins(
       Number(numMixins),
       await requireInLedger(ledger, excluded, "excluded"),
@@ -87,7 +84,7 @@ export const ledgerCalls = [
     return { mixins: mixins.map(provenTxOutToApi) };
   }),
   call(rpc.getMembershipProofs, "read", async ({ outputs, indices }, daemon) => {
-    const { ledger, network } = await readEngine(daemon);
+    const { ledger, network } = daemon.requireEngine();
     if (outputs.length > 0 && indices.length > 0) {
       throw invalidArgument("request", "cannot provide both outputs and indices");
     }

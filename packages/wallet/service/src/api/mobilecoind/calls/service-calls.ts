@@ -7,7 +7,7 @@ import { call, rpc, unrestricted } from "./calls.ts";
 export const serviceCalls = [
   call(rpc.getVersion, "read", () => ({ version: VERSION })),
   call(rpc.getNetworkStatus, "read", async (_, daemon) => {
-    const { engine } = await daemon.opened();
+    const engine = daemon.requireEngine();
     if (engine.heights.local === 0n) throw failed("NotFound", "no bootstrap block");
     const { blockCount, minimumFees, blockVersion } = await engine.networkState();
     const { local } = engine.heights;

@@ -12,6 +12,7 @@ import {
 import { z } from "zod";
 import { type Authenticator, authenticationError, callerOf, requiresKey } from "../../shared/caller.ts";
 import { OUTCOME_HEADERS } from "../../shared/grpc-errors.ts";
+import { describeExcluded, isLedgerCall } from "../../shared/ledger-only.ts";
 import { createRequestCheck, listOutsideBody, mentionsIdempotencyKey } from "../../shared/request-check.ts";
 import { type ServiceServerOptions, startServiceServer } from "../../shared/service-server.ts";
 import { formatJsonLine } from "../../shared/values/json.ts";
@@ -46,6 +47,8 @@ export interface MobilecoindJsonOptions extends ServiceServerOptions {
    * read.
    */
   readonly guard?: Authenticator;
+  /** @internal Whether to serve only the ledger's routes. */
+  readonly isLedgerOnly?: boolean;
 }
 
 /**
@@ -76,6 +79,8 @@ export function startMobilecoindJson(options: MobilecoindJsonOptions): Promise<H
       await checkHost(request, options);
       const rejection = guard && authenticationError(guard, caller);
       if (rejection !== undefined) throw new ConnectError(rejection.message, Code.Unauthenticated);
+      if (options.isLedgerOnly && !isLedgerCall("gateway", call))
+        throw new ConnectError(describeExcluded(call), Code.Unimplemented);
       const body = route.body && (await readJson(request, BODY_LIMITS));
       const outside = listOutsideBody(request);
       const hasKey = route.method === "POST" && mentionsIdempotencyKey([...outside, ["body", body]]);
