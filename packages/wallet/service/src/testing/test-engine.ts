@@ -1,14 +1,22 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import { memoryStore } from "@mobilecoin-ts/sdk";
 import { localSigner } from "@mobilecoin-ts/sdk/internal";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
 import type { WalletEngine } from "../model/engine.ts";
 import { bareSigner } from "./bare-signer.ts";
+import type { VerifiedView } from "./verified-view.ts";
 
 /** The minimum MOB fee of the in-memory ledger. */
 export const FEE = 400_000_000n;
 export const MOB = 10n ** 12n;
+
+/** A clock whose delays all take 5 ms, such as the one before a background scan. */
+export const hurriedClock: Clock = {
+  now: systemClock.now,
+  sleep: (_, signal) => systemClock.sleep(5, signal),
+};
 
 /** Returns a signer that uses no thread, so that a test's polls cannot overtake it. */
 export function createInlineSigner(account: AccountKey) {
@@ -20,10 +28,19 @@ export function createLocalBareSigner(account: AccountKey) {
   return Object.assign(createInlineSigner(account), bareSigner(account));
 }
 
+type TestOptions<Network> = Partial<Omit<EngineOptions, "network">> & { readonly network: Network };
+
 /** Opens a test engine on the SDK's in-memory ledger. */
-export function testEngine(
-  options: Partial<Omit<EngineOptions, "network">> & { readonly network: MemoryLedger },
-): Promise<WalletEngine> {
+export function testEngine(options: TestOptions<MemoryLedger>): Promise<WalletEngine> {
+  return openWithDefaults(options);
+}
+
+/** Opens a test engine that treats an in-memory ledger's blocks as verified, and starts its scans without delay. */
+export function verifyingEngine(options: TestOptions<VerifiedView>): Promise<WalletEngine> {
+  return openWithDefaults({ clock: hurriedClock, ...options });
+}
+
+function openWithDefaults(options: TestOptions<EngineOptions["network"]>): Promise<WalletEngine> {
   return openEngine({
     ...{ store: memoryStore(), passphrase: "correct horse", pollInterval: 5, scryptCostLog2: 4 },
     signerFor: createInlineSigner,
