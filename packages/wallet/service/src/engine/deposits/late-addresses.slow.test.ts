@@ -2,6 +2,7 @@
  * A service that recovers with late addresses lists exactly the deposits of one that knew them from the start. The feed
  * only grows, so comparing the final feeds also detects an output that was credited while its inputs were unknown.
  */
+import { setImmediate } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { memoryStore } from "@mobilecoin-ts/sdk";
@@ -183,9 +184,10 @@ test.for(SEEDS)("late addresses yield the same deposits as known ones (seed %i)"
     hasPaused ||= network.isWaiting;
     for (const next of plan.afterAssignment[position]!) await run(next);
   }
-  network.pauseAt();
-  await settle(recovered, ledger, network);
   await synced(original.engine, ledger);
+  network.pauseAt();
+  // The feed must be complete as soon as the status says so.
+  while (!recovered.syncStatus.isSynced) await setImmediate();
 
   const expected = readBooks(original.engine);
   expect(expected.deposits.length + expected.uncertain.length).toBe(original.countDeposits());
