@@ -1,10 +1,12 @@
 import type { Command } from "commander";
 
-/** The options that have an effect with `--ledger-only`. Any other option needs a wallet. */
+/** The options that `--ledger-only` accepts. Any other option needs a wallet. */
 const LEDGER_OPTIONS: ReadonlySet<string | undefined> = new Set([
   "--allowed-host",
   "--allowed-origin",
   "--chain-id",
+  // full-service's usual command line has this option, with or without a wallet.
+  "--fog-ingest-enclave-css",
   "--ledger-db",
   "--ledger-db-bootstrap",
   "--ledger-only",

@@ -13,7 +13,8 @@ export const REQUEST_ERRORS = {
   ViewOnly: "The operation needs the spend key, but the account is view-only.",
   DeviceBusy: "Too many operations are waiting for the Ledger device. The call can be retried.",
   SpendSubaddressRequired: "The account requires a spend subaddress, and none was specified.",
-  NotSynced: "The account is behind the network, so the result could be wrong. The call can be retried.",
+  NotSynced:
+    "The account is behind the network or is still scanning old blocks, so the result could be wrong. The call can be retried.",
   TransactionFailed: "The transaction has failed permanently. Build a new one with the same idempotency key.",
   TransactionSuperseded:
     "The transaction cannot land, but another one has made its payment or may still make it. Do not pay again.",
