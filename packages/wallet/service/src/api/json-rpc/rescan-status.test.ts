@@ -1,7 +1,9 @@
+import { AccountKey } from "@mobilecoin-ts/account";
+import { memoryStore } from "@mobilecoin-ts/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { AccountWallet } from "../../engine/wallet/account-wallet.ts";
 import { ApiClient } from "../../testing/api-client.ts";
-import { MOB } from "../../testing/test-engine.ts";
+import { ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
 import { openV1Wallet } from "../../testing/v1-wallet.ts";
 
 test.each([
@@ -57,3 +59,18 @@ test.each([
     expect((await v2.call("get_txos", { account_id })).txo_ids).toHaveLength(1);
   },
 );
+
+test("a restarted rescan reports no status until the network's height is known", async () => {
+  const options = { network: ledgerOfStrangers(1), store: memoryStore() };
+  vi.spyOn(options.network, "networkState").mockRejectedValue(new Error("the node is down"));
+  const first = await testEngine(options);
+  const account = await first.importAccount({ accountKey: AccountKey.random() });
+  const params = { account_id: account.id };
+  expect((await new ApiClient(first).call("get_account_status", params)).network_block_height).toBe("0");
+  await account.resync();
+  await first.close();
+
+  await using restarted = await testEngine(options);
+  const { data } = await new ApiClient(restarted).refusal("get_account_status", params);
+  expect(data).toMatchObject({ code: "Resyncing", retryable: true });
+});

@@ -1,11 +1,13 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { compareBytes } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { memoryStore } from "@mobilecoin-ts/sdk";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { LocalRingSigner, signUnsignedTx, syncTxos } from "@mobilecoin-ts/transaction/offline";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { eventually } from "../../testing/eventually.ts";
-import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
+import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
+import { StoredKeyImages } from "../wallet/stored-key-images.ts";
 
 const owner = AccountKey.random();
 const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];
@@ -37,7 +39,7 @@ async function setUp(kind: "full" | "viewOnly", network = ledgerOfStrangers()) {
     },
     async resync() {
       await account.resync();
-      await inStep(engine, network);
+      await synced(engine, network);
     },
     supplyKeyImages: () =>
       account.acceptKeyImages(
@@ -70,6 +72,40 @@ test("the input of a landed transaction stays spent after every resync", async (
   }
 });
 
+test("a spent input is not counted while a resync has yet to apply its key image", async () => {
+  const { network, engine, account, balance, sign } = await setUp("viewOnly");
+  network.fate = "appended";
+  const { id } = await account.submit((await sign()).log.id);
+  await eventually(() => expect(engine.transactionLog(id).status).toBe("succeeded"));
+  const released = Promise.withResolvers<void>();
+  const { apply } = StoredKeyImages.prototype;
+  const held = vi.spyOn(StoredKeyImages.prototype, "apply");
+  onTestFinished(() => held.mockRestore());
+  await account.resync();
+  held.mockImplementation(function (this: StoredKeyImages, signal) {
+    return released.promise.then(() => apply.call(this, signal));
+  });
+  try {
+    await eventually(() => expect(account.txos({ receivedOnly: true })).toHaveLength(2));
+    expect(balance()).toMatchObject({ unverified: CHANGE, unspent: 0n, pending: 0n });
+  } finally {
+    released.resolve();
+  }
+});
+
+test("the input of a transaction that was submitted elsewhere is unverified after a resync", async () => {
+  const { network, engine, account, balance, resync } = await setUp("viewOnly");
+  const { log, unsigned } = await account.build({ payees, isUnsigned: true });
+  network.fate = "appended";
+  await network.propose(
+    signUnsignedTx(unsigned!, { signer: new LocalRingSigner(owner), random: systemRandom }),
+  );
+  await eventually(() => expect(engine.transactionLog(log.id).status).toBe("succeeded"));
+  await resync();
+  expect(balance()).toMatchObject({ unverified: 5n * MOB + CHANGE });
+  expect(account.unsyncedTxos()).toHaveLength(2);
+});
+
 test("a restart during a resync keeps the input of a landed transaction spent", async () => {
   const { network, store, engine, account, sign } = await setUp("viewOnly");
   network.fate = "appended";
@@ -87,22 +123,24 @@ test("a restart during a resync keeps the input of a landed transaction spent", 
 });
 
 test("a transaction that was signed before a resync spends its input when it is submitted", async () => {
-  const { network, account, balance, sign, resync } = await setUp("viewOnly");
+  const { network, engine, account, balance, sign, resync } = await setUp("viewOnly");
   const { log } = await sign();
   await resync();
   expect(balance()).toMatchObject({ unverified: 5n * MOB });
   network.fate = "appended";
   await account.submit(log.id);
-  await eventually(() => expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE }));
+  await synced(engine, network);
+  expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE });
 });
 
 test("a resync discards imported key images, and gives none to an output that is only a ring member", async () => {
   // The ledger has exactly one ring, so it contains all of the account's outputs.
   const ledger = ledgerOfStrangers(6);
-  for (let i = 0; i < 4; i++) ledger.fund(owner.defaultSubaddress, [MOB / 8n]);
+  for (let i = 0; i < 4; i++) ledger.fund(owner.defaultSubaddress, [5n * MOB]);
   const { network, engine, account, balance, resync, supplyKeyImages } = await setUp("viewOnly", ledger);
   await supplyKeyImages();
-  const input = account.txos().find(({ amount }) => amount.value === 5n * MOB);
+  // Rings are sorted by public key, so the account's other outputs precede the input.
+  const [input] = account.txos().toSorted((a, b) => compareBytes(b.txOut.publicKey, a.txOut.publicKey));
   const { log, unsigned } = await account.build({ payees, isUnsigned: true, inputs: [input!.id] });
   const tx = signUnsignedTx(unsigned!, { signer: new LocalRingSigner(owner), random: systemRandom });
   network.fate = "appended";
@@ -110,7 +148,7 @@ test("a resync discards imported key images, and gives none to an output that is
   await eventually(() => expect(engine.transactionLog(log.id).status).toBe("succeeded"));
 
   await resync();
-  expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE + MOB / 2n, unspent: 0n });
+  expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE + 20n * MOB, unspent: 0n });
   expect(account.txos().flatMap(({ keyImage }) => keyImage ?? [])).toEqual(keyImagesOf(tx.signature));
 });
 

@@ -32,7 +32,7 @@ import { AccountTxos } from "./account-txos.ts";
 import type { FailureFinality } from "./failure-finality.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
 import type { RestoreHorizon } from "./restore-horizon.ts";
-import { StoredKeyImages } from "./stored-key-images.ts";
+import { readSubmittedInputs, StoredKeyImages } from "./stored-key-images.ts";
 
 /** The number of blocks after which an idle wallet syncs in full and saves its state. It bounds the rescan after a crash. */
 const BLOCKS_PER_SAVE = 128n;
@@ -150,13 +150,19 @@ export class AccountWallet {
   #hasStaleRows = false;
   readonly #keyImages: StoredKeyImages;
 
-  private constructor(owner: WalletOwner, context: AccountContext, wallet: OpenWallet, totals: Totals) {
+  private constructor(
+    owner: WalletOwner,
+    context: AccountContext,
+    wallet: OpenWallet,
+    totals: Totals,
+    expectedInputs: Set<string>,
+  ) {
     this.owner = owner;
     this.wallet = wallet;
     this.skipsBlocks = this.scanStart > owner.firstBlock;
     this.txos = new AccountTxos(!(owner.keys instanceof AccountKey), (txo) => this.isChecking(txo));
     this.#context = context;
-    this.#keyImages = new StoredKeyImages(owner, context, wallet, this.txos);
+    this.#keyImages = new StoredKeyImages(owner, context, wallet, this.txos, expectedInputs);
     this.savedBlockCount = wallet.blockCount;
     this.isFirstSync = wallet.blockCount === 0n || totals.outputSource === "";
     const usesFogView = this.skipsBlocks || ["fogOnly", "recovered"].includes(wallet.coverage.kind);
@@ -198,7 +204,6 @@ export class AccountWallet {
       onRemoval: () => this.markRowsStale(),
       output: ({ output }) => {
         const txo: OwnTxo = output;
-        this.txos.put(txo);
         this.#keyImages.noteOutput(txo);
         // Without key images, the only sign of a spend is its change, which never has a sender memo.
         const mayBeChange = stateOf(txo) === "unverified" && txo.memoPayload?.[0] !== SENDER_MEMO_CATEGORY;
@@ -235,6 +240,10 @@ export class AccountWallet {
       context.tables.hash("account", owner.id),
       rescan ? undefined : outputSource,
     );
+    const mayLackKeyImages = !(keys instanceof AccountKey) && !totals.hasCaughtUp;
+    const expectedInputs = mayLackKeyImages
+      ? await readSubmittedInputs(context, owner.id)
+      : new Set<string>();
     const usesDevice = owner.isManagedByHardwareWallet && !(keys instanceof AccountKey);
     const wallet = await context.openWallet({
       account: walletAccountOf(keys, owner.mainAddress),
@@ -253,7 +262,7 @@ export class AccountWallet {
       }),
     });
     // The wallet does not replay spent outputs, so it must be watched before its first sync can apply a block.
-    const opened = new AccountWallet({ ...owner, firstBlock }, context, wallet, totals);
+    const opened = new AccountWallet({ ...owner, firstBlock }, context, wallet, totals, expectedInputs);
     try {
       if (rescan) {
         // The tables will lack the outputs of the discarded state, so a restart must not load that state.

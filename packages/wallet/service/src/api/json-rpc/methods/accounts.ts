@@ -14,6 +14,7 @@ import { accountModel, coverageModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
 import * as take from "../values/parameters.ts";
+import { findForStatus } from "./settled.ts";
 import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 const accountStatus = (name: "get_account_status" | "get_balance", summary: string) =>
@@ -47,7 +48,7 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
       ),
     },
     run(context, { accountId }) {
-      const account = context.engine.account(accountId);
+      const account = findForStatus(context.engine, accountId);
       // Some clients of full-service, which always has a ledger, reject additional members.
       const { isOverFog, verifiesBlocks } = context.engine.ledger;
       const hasNoLedger = isOverFog || verifiesBlocks;

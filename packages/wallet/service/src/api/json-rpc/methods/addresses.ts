@@ -22,6 +22,7 @@ import { known } from "../values/known.ts";
 import * as take from "../values/parameters.ts";
 import { findAssigned } from "./find-assigned.ts";
 import { listAddresses } from "./paginate.ts";
+import { findForStatus } from "./settled.ts";
 import { WHOLE_OBJECTS } from "./whole-requests.ts";
 
 /** Returns an assigned address for a payer. @throws WalletServiceError `AddressNotFound`, `InvalidArgument` */
@@ -138,7 +139,7 @@ export const addressMethods = [
     async run(context, { address }) {
       const { engine } = context;
       const assigned = await findAssigned(engine, address);
-      const account = engine.account(assigned.accountId);
+      const account = findForStatus(engine, assigned.accountId);
       return {
         address: assigned,
         accountBlockHeight: account.nextBlockIndex,

@@ -16,6 +16,7 @@ import { method } from "../method.ts";
 import { defineRename } from "../methods/accounts.ts";
 import { findAssigned } from "../methods/find-assigned.ts";
 import { knownBlocks } from "../methods/network.ts";
+import { findForStatus } from "../methods/settled.ts";
 import { WHOLE_OBJECTS } from "../methods/whole-requests.ts";
 import * as take from "../values/parameters.ts";
 import { mobBalance } from "./mob.ts";
@@ -83,7 +84,7 @@ export const accountMethodsV1 = [
     params: { accountId: take.code.describe(about.accountId) },
     result: { account: described(accountV1Model, about.account), balance: balanceModel },
     run({ engine }, { accountId }) {
-      const account = engine.account(accountId);
+      const account = findForStatus(engine, accountId);
       return { account, balance: balanceOf(engine, account) };
     },
   }),
@@ -93,7 +94,7 @@ export const accountMethodsV1 = [
     summary: "Returns an account's MOB balance.",
     params: { accountId: take.code.describe(about.accountId) },
     result: { balance: balanceModel },
-    run: ({ engine }, { accountId }) => ({ balance: balanceOf(engine, engine.account(accountId)) }),
+    run: ({ engine }, { accountId }) => ({ balance: balanceOf(engine, findForStatus(engine, accountId)) }),
   }),
   method("get_balance_for_address", "read", {
     accepts: WHOLE_OBJECTS,
@@ -102,7 +103,7 @@ export const accountMethodsV1 = [
     result: { balance: balanceModel },
     async run({ engine }, { address }) {
       const { accountId, subaddressIndex } = await findAssigned(engine, address);
-      const account = engine.account(accountId);
+      const account = findForStatus(engine, accountId);
       return {
         balance: balanceOf(engine, account, await engine.reads.balancesOf(accountId, subaddressIndex)),
       };
