@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore } from "@mobilecoin-ts/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -73,4 +74,25 @@ test("a restarted rescan reports no status until the network's height is known",
   await using restarted = await testEngine(options);
   const { data } = await new ApiClient(restarted).refusal("get_account_status", params);
   expect(data).toMatchObject({ code: "Resyncing", retryable: true });
+});
+
+test("a rescan that starts while the previous one is being saved does not count as finished", async () => {
+  await using wallet = await openV1Wallet();
+  const { account_id } = await wallet.account([MOB]);
+  const account = wallet.engine.account(account_id);
+  await expect.poll(() => wallet.engine.syncStatus.isSynced).toBe(true);
+  const restarted = Promise.withResolvers<void>();
+  const sync = vi.spyOn(AccountWallet.prototype, "sync");
+  const save = vi.spyOn(AccountWallet.prototype, "save").mockImplementationOnce(async () => {
+    sync.mockRejectedValue(new Error("the second rescan makes no progress"));
+    await account.resync();
+    restarted.resolve();
+  });
+  onTestFinished(() => {
+    for (const spy of [sync, save]) spy.mockRestore();
+  });
+  await account.resync();
+  await restarted.promise;
+  await setImmediate();
+  expect(account.isResyncing).toBe(true);
 });
