@@ -149,7 +149,9 @@ test("a resync discards imported key images, and gives none to an output that is
 
   await resync();
   expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE + 20n * MOB, unspent: 0n });
-  expect(account.txos().flatMap(({ keyImage }) => keyImage ?? [])).toEqual(keyImagesOf(tx.signature));
+  expect(account.txos().filter(({ keyImage }) => keyImage !== undefined)).toMatchObject([
+    { id: input!.id, keyImage: keyImagesOf(tx.signature)[0] },
+  ]);
 });
 
 test("a resync preserves the logged inputs of a signed transaction", async () => {
