@@ -180,7 +180,7 @@ export interface ServiceClient {
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The account's status. It has a balance only for the tokens that the account has held.
      * @throws `AccountNotFound` if the service has no account with this id.
-     * @throws `Resyncing` if the service has restarted during a rescan, and does not know the network's height yet.
+     * @throws `Resyncing` if the service has restarted during a rescan, and does not know the ledger's height yet.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
      * ```ts

@@ -1,10 +1,12 @@
 import { setImmediate } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { memoryStore } from "@mobilecoin-ts/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { AccountWallet } from "../../engine/wallet/account-wallet.ts";
 import { ApiClient } from "../../testing/api-client.ts";
-import { ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
+import { keyImagesFor } from "../../testing/bare-signer.ts";
+import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { openV1Wallet } from "../../testing/v1-wallet.ts";
 
 test.each([
@@ -61,7 +63,7 @@ test.each([
   },
 );
 
-test("a restarted rescan reports no status until the network's height is known", async () => {
+test("a restarted rescan reports no status until the ledger's height is known", async () => {
   const options = { network: ledgerOfStrangers(1), store: memoryStore() };
   vi.spyOn(options.network, "networkState").mockRejectedValue(new Error("the node is down"));
   const first = await testEngine(options);
@@ -72,8 +74,39 @@ test("a restarted rescan reports no status until the network's height is known",
   await first.close();
 
   await using restarted = await testEngine(options);
-  const { data } = await new ApiClient(restarted).refusal("get_account_status", params);
+  const client = new ApiClient(restarted);
+  const resyncing = { data: { code: "Resyncing", retryable: true } };
+  expect(await client.refusal("get_account_status", params)).toMatchObject(resyncing);
+  vi.spyOn(restarted, "heights", "get").mockReturnValue({ local: 0n, network: 5n });
+  expect(await client.refusal("get_account_status", params)).toMatchObject(resyncing);
+});
+
+test("key images for outputs that a rescan has yet to find can be supplied again", async () => {
+  const network = ledgerOfStrangers(1);
+  const key = AccountKey.random();
+  network.fund(key.defaultSubaddress, [MOB]);
+  await using engine = await testEngine({ network });
+  const account = await engine.importAccount({ viewAccountKey: key.viewAccountKey() });
+  await synced(engine, network);
+  const txos = account.unsyncedTxos();
+  const synced_txos = keyImagesFor(key, txos).map((keyImage, i) => ({
+    tx_out_public_key: bytesToHex(txos[i]!.txOutPublicKey),
+    key_image: bytesToHex(keyImage),
+  }));
+  const params = { account_id: account.id, synced_txos };
+  const client = new ApiClient(engine);
+
+  const sync = vi
+    .spyOn(AccountWallet.prototype, "sync")
+    .mockRejectedValue(new Error("the rescan is stalled"));
+  onTestFinished(() => sync.mockRestore());
+  await account.resync();
+  const { data } = await client.refusal("sync_view_only_account", params);
   expect(data).toMatchObject({ code: "Resyncing", retryable: true });
+  sync.mockRestore();
+  await synced(engine, network);
+  await client.call("sync_view_only_account", params);
+  expect(account.balances().get(0n)?.unspent).toBe(MOB);
 });
 
 test("a rescan that starts while the previous one is being saved does not count as finished", async () => {

@@ -23,6 +23,7 @@ import {
   payeesOf,
   readBurnOrder,
 } from "./orders.ts";
+import { settled } from "./settled.ts";
 
 const unsignedResult = {
   accountId: described(text, about.payingAccountId),
@@ -135,9 +136,14 @@ export const offlineSigningMethods = [
           "the account is not view-only: the service computes its key images",
         );
       }
-      await (syncedTxos === undefined
-        ? account.syncWithHardwareWallet()
-        : account.acceptKeyImages(syncedTxos, signerAccountId));
+      if (syncedTxos === undefined) await account.syncWithHardwareWallet();
+      else {
+        await account.acceptKeyImages(syncedTxos, signerAccountId).catch((error: unknown) => {
+          // A rescan may have yet to find the outputs of a valid file.
+          settled(engine, accountId);
+          throw error;
+        });
+      }
       return {};
     },
   }),

@@ -3,13 +3,16 @@ import { RpcError } from "../error.ts";
 import { plainText } from "../full-service-errors.ts";
 
 /**
- * Returns an account for a status method, which reports the progress of a rescan. That needs the network's height: if it
+ * Returns an account for a status method, which reports the progress of a rescan. That needs the ledger's height: if it
  * is still 0 after a start, the rescan would appear to be complete.
  *
  * @throws RpcError `Resyncing`; WalletServiceError `AccountNotFound`
  */
 export function findForStatus(engine: WalletEngine, accountId: string): ServiceAccount {
-  return engine.heights.network > 0n ? engine.account(accountId) : settled(engine, accountId);
+  const { local, network } = engine.heights;
+  // Over Fog, the local height is the accounts' own progress.
+  const height = engine.ledger.isOverFog ? network : local;
+  return height > 0n ? engine.account(accountId) : settled(engine, accountId);
 }
 
 /**
