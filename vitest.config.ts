@@ -72,6 +72,7 @@ export default defineConfig({
       defineReloadTests("unit"),
       defineTier("slow", WAITING),
       defineReloadTests("slow", WAITING),
+      defineTier("upstream"),
       defineTier("network", WAITING),
       defineTier("postgres", WAITING),
       defineTier("browser", WAITING),

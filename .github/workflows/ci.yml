@@ -21,7 +21,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [static, unit, slow, network, postgres, browser]
+        part: [static, unit, slow, upstream, network, postgres, browser]
         shard: [1/1]
         # The network tier has the most work, so several jobs share its files.
         exclude:

@@ -53,7 +53,7 @@ test("reports a workflow that omits a part", () => {
 });
 
 test.each([
-  ["slow, ", /expected the parts static, unit, slow, .*got static, unit, postgres/],
+  ["slow, ", /expected the parts static, unit, slow, .*got static, unit, upstream, postgres/],
   ["- { part: network, shard: 2/3 }", /expected network to have the shards 1\/2, 2\/2, got 1\/3, 3\/3$/],
 ])("reports a pull request workflow without the job %s", (job, problem) => {
   const path = ".github/workflows/ci.yml";

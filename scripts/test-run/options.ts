@@ -5,11 +5,12 @@ import { isTier } from "./tiers.ts";
 export const USAGE = `Usage: npm test -- [TIER...] [FILE...] [options]
 
 Runs the test files that are in a TIER and whose path contains a FILE. The default tiers are static and unit, or all tiers of
-test files if you specify a FILE or -t.
+test files except upstream if you specify a FILE or -t.
 
   static     the type checker, the linter, and the checks for layering and tiers
   unit       tests that need nothing else (*.test.ts)
   slow       unit tests that take over two seconds (*.slow.test.ts), and the check for unused code
+  upstream   checks against about 250 kB of other projects' files, which it downloads (*.upstream.test.ts)
   network    tests that start servers or other processes (*.network.test.ts)
   postgres   tests that need PostgreSQL (*.postgres.test.ts)
   browser    tests that need Chromium (*.browser.test.ts)

@@ -17,10 +17,14 @@ export interface Plan {
   readonly notice: string;
 }
 
+/** The default tiers of a FILE or -t. */
+const FILTERED_TIERS = TIERS.filter((tier) => tier !== "upstream");
+
 /** Returns the plan for the repository at `root`. Throws `UsageError` if `--changed` cannot run as requested. */
 export function createPlan(root: string, options: Options): Plan {
   const { namedTiers, files, isFiltered, shard } = options;
-  const tiers: readonly string[] = namedTiers.length > 0 ? namedTiers : isFiltered ? TIERS : [STATIC, "unit"];
+  const tiers: readonly string[] =
+    namedTiers.length > 0 ? namedTiers : isFiltered ? FILTERED_TIERS : [STATIC, "unit"];
   if (options.changed) return planChanged(root, options, tiers.includes(STATIC));
   const runsChecks = shard === undefined || shard.index === 1;
   return {

@@ -59,6 +59,7 @@ export type Requirement = keyof typeof PROBES;
 export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
   unit: ["OpenSSL", "lmdb-utils"],
   slow: ["OpenSSL", "lmdb-utils", "ansible-lint"],
+  upstream: [],
   network: ["Helm 4", "Prometheus", "nginx", "OpenSSL", "user namespaces"],
   postgres: ["PostgreSQL", "PgBouncer", "OpenSSL"],
   browser: ["Chromium"],

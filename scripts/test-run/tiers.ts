@@ -1,7 +1,10 @@
 /** A test file's name states what it needs, and therefore which tier runs it. See CONTRIBUTING.md. */
 
-/** The tiers of test files. Each one may use everything that the earlier ones use. */
-export const TIERS = ["unit", "slow", "network", "postgres", "browser", "long"] as const;
+/**
+ * The tiers of test files. Each one may use the programs that the earlier ones use. Only `upstream` may read the files of other
+ * projects, and it runs only if it is named, because it may have to download them.
+ */
+export const TIERS = ["unit", "slow", "upstream", "network", "postgres", "browser", "long"] as const;
 export type Tier = (typeof TIERS)[number];
 
 /** The directories in which the test runner looks for tests. */
@@ -29,6 +32,7 @@ export const WEEKLY_ENDING = ".long.weekly.test.ts";
 export const ENDINGS: Readonly<Record<Tier, readonly string[]>> = {
   unit: [".test.ts", ".soak.test.ts", ".reload.test.ts"],
   slow: [".slow.test.ts", ".slow.soak.test.ts", ".slow.reload.test.ts"],
+  upstream: [".upstream.test.ts"],
   network: [".network.test.ts"],
   postgres: [".postgres.test.ts"],
   browser: [".browser.test.ts"],
