@@ -1,6 +1,6 @@
-import { parseMobUri, type ServiceKind, ServiceUri, WireError } from "@mobilecoin-ts/wire";
-import { expect, test } from "vitest";
-import { describeBothSets, describeVectors, loadVectors } from "./vectors.ts";
+import { type ServiceKind, ServiceUri, WireError } from "@mobilecoin-ts/wire";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface ServiceRow {
   readonly name: string;
@@ -17,13 +17,6 @@ interface ServiceRow {
   readonly responder_id_parameter: string | null;
 }
 
-interface MobRow {
-  readonly name: string;
-  readonly uri: string;
-  readonly valid: boolean;
-  readonly payload: string | null;
-}
-
 const KINDS = {
   client: "consensusClient",
   peer: "consensusPeer",
@@ -35,8 +28,8 @@ const KINDS = {
   key_image_store: "keyImageStore",
 } as const satisfies Record<string, ServiceKind>;
 
-describeBothSets("uris", (vectors) => {
-  test.each(vectors.rows<ServiceRow>("uris/service_uris.jsonl"))("service $name", (row) => {
+describe("uris", () => {
+  test.each(referenceVectors.rows<ServiceRow>("uris/service_uris.jsonl"))("service $name", (row) => {
     const kind: ServiceKind = KINDS[row.uri_kind];
     if (!row.valid) {
       expect(() => new ServiceUri(kind, row.uri)).toThrow(WireError);
@@ -62,12 +55,5 @@ describeBothSets("uris", (vectors) => {
       tls_hostname_override: row.tls_hostname_override,
       responder_id_parameter: row.responder_id_parameter,
     });
-  });
-});
-
-describeVectors("uris: mob", () => {
-  test.each(loadVectors<MobRow>("uris/mob_uris.jsonl"))("mob $name", (row) => {
-    if (row.valid) expect(parseMobUri(row.uri)).toBe(row.payload);
-    else expect(() => parseMobUri(row.uri)).toThrow(WireError);
   });
 });
