@@ -1,8 +1,7 @@
 import { AccountKey, mnemonicEntropy } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { expect, test } from "vitest";
-import type { VectorSet } from "./vector-sets.ts";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 type Bytes = number[];
 
@@ -17,8 +16,8 @@ interface SubaddressRow {
 }
 
 /** Reads rows with their u64 fields as strings, because JSON numbers would lose precision. */
-function loadExact<Row>(vectors: VectorSet, path: string): Row[] {
-  return vectors
+function loadExact<Row>(path: string): Row[] {
+  return referenceVectors
     .text(path)
     .split("\n")
     .filter((line) => line !== "")
@@ -46,9 +45,8 @@ function expectSubaddress(row: SubaddressRow): void {
   expect(Point.tryDecode(Uint8Array.from(row.subaddress_view_public_key))).toBeDefined();
 }
 
-describeBothSets("account_keys", (vectors) => {
+describe("account_keys", () => {
   loadExact<{ root_entropy: Bytes; view_private_key: Bytes; spend_private_key: Bytes }>(
-    vectors,
     "account_keys/acct_priv_keys_from_root_entropy.jsonl",
   ).forEach((row, i) => {
     test(`root entropy ${i}`, () => {
@@ -64,7 +62,7 @@ describeBothSets("account_keys", (vectors) => {
     account_index: number;
     view_private_key: Bytes;
     spend_private_key: Bytes;
-  }>(vectors, "account_keys/acct_priv_keys_from_bip39.jsonl").forEach((row, i) => {
+  }>("account_keys/acct_priv_keys_from_bip39.jsonl").forEach((row, i) => {
     test(`mnemonic ${i}`, () => {
       expectBytes(mnemonicEntropy(row.mnemonic), row.entropy);
       const account = AccountKey.fromMnemonic(row.mnemonic, row.account_index);
@@ -73,15 +71,13 @@ describeBothSets("account_keys", (vectors) => {
     });
   });
 
-  loadExact<SubaddressRow>(vectors, "account_keys/default_subaddr_keys_from_acct_priv_keys.jsonl").forEach(
+  loadExact<SubaddressRow>("account_keys/default_subaddr_keys_from_acct_priv_keys.jsonl").forEach(
     (row, i) => {
       test(`default subaddress ${i}`, () => expectSubaddress(row));
     },
   );
 
-  loadExact<SubaddressRow>(vectors, "account_keys/subaddr_keys_from_acct_priv_keys.jsonl").forEach(
-    (row, i) => {
-      test(`subaddress ${i}`, () => expectSubaddress(row));
-    },
-  );
+  loadExact<SubaddressRow>("account_keys/subaddr_keys_from_acct_priv_keys.jsonl").forEach((row, i) => {
+    test(`subaddress ${i}`, () => expectSubaddress(row));
+  });
 });

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { valueGenerator } from "../packages/protocol/transaction/src/proofs/pedersen.ts";
-import { describeBothSets } from "./vectors.ts";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface GeneratorRow {
   readonly name: string;
@@ -9,8 +9,8 @@ interface GeneratorRow {
   readonly value_generator: string;
 }
 
-describeBothSets("amounts", (vectors) => {
-  test.each(vectors.rows<GeneratorRow>("amounts/generators.jsonl"))("$name", (row) => {
+describe("amounts", () => {
+  test.each(referenceVectors.rows<GeneratorRow>("amounts/generators.jsonl"))("$name", (row) => {
     expect(bytesToHex(valueGenerator(BigInt(row.token_id)).encode())).toBe(row.value_generator);
   });
 });

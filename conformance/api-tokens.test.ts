@@ -1,8 +1,8 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { tokenAuthenticator } from "@mobilecoin-ts/service";
 import { authToken, basicAuthorization } from "@mobilecoin-ts/wire";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface Row {
   readonly name: string;
@@ -13,8 +13,8 @@ interface Row {
   readonly authorization_header: string;
 }
 
-describeBothSets("api_tokens", (vectors) => {
-  test.each(vectors.rows<Row>("api_tokens/tokens.jsonl"))("$name", (row) => {
+describe("api_tokens", () => {
+  test.each(referenceVectors.rows<Row>("api_tokens/tokens.jsonl"))("$name", (row) => {
     const password = authToken(hexToBytes(row.secret), row.username, BigInt(row.timestamp));
     expect(password).toBe(row.password);
     expect(basicAuthorization(row.username, password)).toBe(row.authorization_header);

@@ -1,7 +1,7 @@
 import { AccountError, mnemonicEntropy, mnemonicFromEntropy } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface Row {
   name: string;
@@ -10,8 +10,8 @@ interface Row {
   valid: boolean;
 }
 
-describeBothSets("bip39", (vectors) => {
-  for (const { name, entropy, mnemonic, valid } of vectors.rows<Row>("bip39/mnemonics.jsonl")) {
+describe("bip39", () => {
+  for (const { name, entropy, mnemonic, valid } of referenceVectors.rows<Row>("bip39/mnemonics.jsonl")) {
     test(name, () => {
       if (valid) {
         expect(mnemonicFromEntropy(hexToBytes(entropy!))).toBe(mnemonic);

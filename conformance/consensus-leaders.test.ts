@@ -1,7 +1,7 @@
 import { bytesToHex, ed25519PublicKey, Hc128Rng, hexToBytes } from "@mobilecoin-ts/crypto";
 import { neighborHash, priorityHash } from "@mobilecoin-ts/scp";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface NodeRow {
   readonly name: string;
@@ -10,8 +10,8 @@ interface NodeRow {
   readonly public_key: string;
 }
 
-describeBothSets("consensus: test nodes", (vectors) => {
-  test.each(vectors.rows<NodeRow>("consensus/test_nodes.jsonl"))("$name", (row) => {
+describe("consensus: test nodes", () => {
+  test.each(referenceVectors.rows<NodeRow>("consensus/test_nodes.jsonl"))("$name", (row) => {
     const number = Number(row.name.replace("node_", ""));
     // HC-128 is keyed with the 32-bit big-endian number padded with zeros, and the IV is zero (04 section 5).
     const seed = new Uint8Array(32);
@@ -32,8 +32,8 @@ interface LeaderRow {
   readonly priority_hash: string;
 }
 
-describeBothSets("consensus: leader hashes", (vectors) => {
-  test.each(vectors.rows<LeaderRow>("consensus/leader_hashes.jsonl"))("$name", (row) => {
+describe("consensus: leader hashes", () => {
+  test.each(referenceVectors.rows<LeaderRow>("consensus/leader_hashes.jsonl"))("$name", (row) => {
     const slotIndex = BigInt(row.slot_index);
     const publicKey = hexToBytes(row.public_key);
     expect(bytesToHex(neighborHash(slotIndex, row.round, publicKey))).toBe(row.neighbor_hash);

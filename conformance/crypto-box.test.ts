@@ -7,14 +7,14 @@ import {
   hexToBytes,
 } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface BoxRow {
   name: string;
   recipient_private_key: string;
   recipient_public_key: string;
-  ephemeral_private_key: string | null;
+  ephemeral_private_key: string;
   plaintext: string | null;
   ciphertext: string;
   decrypts: boolean;
@@ -42,8 +42,8 @@ function scalarOf(hex: string): Scalar {
   return Scalar.fromBytes(hexToBytes(hex));
 }
 
-describeBothSets("crypto_box", (vectors) => {
-  for (const row of vectors.rows<BoxRow>("crypto_box/boxes.jsonl")) {
+describe("crypto_box", () => {
+  for (const row of referenceVectors.rows<BoxRow>("crypto_box/boxes.jsonl")) {
     test(row.name, () => {
       const privateKey = scalarOf(row.recipient_private_key);
       expect(bytesToHex(Point.multiplyBase(privateKey).encode())).toBe(row.recipient_public_key);
@@ -59,13 +59,13 @@ describeBothSets("crypto_box", (vectors) => {
       const sealed = cryptoBoxEncrypt(
         Point.decode(hexToBytes(row.recipient_public_key)),
         hexToBytes(row.plaintext!),
-        scalarSource(row.ephemeral_private_key!),
+        scalarSource(row.ephemeral_private_key),
       );
       expect(bytesToHex(sealed)).toBe(row.ciphertext);
     });
   }
 
-  for (const row of vectors.rows<HintRow>("crypto_box/fog_hints.jsonl")) {
+  for (const row of referenceVectors.rows<HintRow>("crypto_box/fog_hints.jsonl")) {
     test(`hint ${row.name}`, () => {
       const privateKey = scalarOf(row.fog_private_key);
       expect(bytesToHex(Point.multiplyBase(privateKey).encode())).toBe(row.fog_public_key);

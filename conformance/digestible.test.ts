@@ -1,6 +1,6 @@
 import { bytesToHex, type Digestible, d, digest32, hexToBytes } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 /** A tree in the vectors that describes the value to hash. */
 type Tree =
@@ -74,8 +74,8 @@ function schemaOf(tree: Tree): Digestible<unknown> {
   }
 }
 
-describeBothSets("digestible", (vectors) => {
-  for (const row of vectors.rows<{ name: string; context: string; value: Tree; digest32: string }>(
+describe("digestible", () => {
+  for (const row of referenceVectors.rows<{ name: string; context: string; value: Tree; digest32: string }>(
     "digestible/digests.jsonl",
   )) {
     test(row.name, () => {

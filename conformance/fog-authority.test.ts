@@ -1,7 +1,7 @@
 import { AccountError, verifyFogAuthority } from "@mobilecoin-ts/account";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface Row {
   name: string;
@@ -11,8 +11,8 @@ interface Row {
   valid: boolean;
 }
 
-describeBothSets("fog_authority", (vectors) => {
-  for (const row of vectors.rows<Row>("fog_authority/signatures.jsonl")) {
+describe("fog_authority", () => {
+  for (const row of referenceVectors.rows<Row>("fog_authority/signatures.jsonl")) {
     test(row.name, () => {
       const verify = () =>
         verifyFogAuthority(

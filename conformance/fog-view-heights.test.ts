@@ -1,6 +1,6 @@
 import { commonHeight } from "@mobilecoin-ts/fog-view";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface ShardsRow {
   readonly name: string;
@@ -17,8 +17,8 @@ interface ShardsRow {
 
 const range = (start: string, end: string) => ({ startBlock: BigInt(start), endBlock: BigInt(end) });
 
-describeBothSets("fog_view: combined height of multiple shards", (vectors) => {
-  test.each(vectors.rows<ShardsRow>("fog_view/shard_block_data.jsonl"))("$name", (row) => {
+describe("fog_view: combined height of multiple shards", () => {
+  test.each(referenceVectors.rows<ShardsRow>("fog_view/shard_block_data.jsonl"))("$name", (row) => {
     const shards = row.shards.map((shard) => ({
       blocks: range(shard.range_start, shard.range_end),
       blockCount: BigInt(shard.processed_block_count),

@@ -1,6 +1,6 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { selectInputs } from "../packages/protocol/transaction/src/builder/input-selection.ts";
-import { describeBothSets } from "./vectors.ts";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface Row {
   readonly name: string;
@@ -18,8 +18,8 @@ const RESULTS = {
   would_need_defragmentation: "wouldNeedDefragmentation",
 } as const;
 
-describeBothSets("input_selection", (vectors) => {
-  test.each(vectors.rows<Row>("input_selection/cases.jsonl"))("$name", (row) => {
+describe("input_selection", () => {
+  test.each(referenceVectors.rows<Row>("input_selection/cases.jsonl"))("$name", (row) => {
     const selection = selectInputs(row.input_values.map(BigInt), BigInt(row.amount), row.max_inputs);
     expect(selection.result).toBe(RESULTS[row.result]);
     expect(selection.result === "selected" ? selection.positions : null).toEqual(row.selected_indices);

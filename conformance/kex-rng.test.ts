@@ -1,7 +1,7 @@
 import { bytesToHex, hexToBytes, KexRng } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface Row {
   name: string;
@@ -11,8 +11,8 @@ interface Row {
   outputs: string[];
 }
 
-describeBothSets("kex_rng", (vectors) => {
-  for (const row of vectors.rows<Row>("kex_rng/outputs.jsonl")) {
+describe("kex_rng", () => {
+  for (const row of referenceVectors.rows<Row>("kex_rng/outputs.jsonl")) {
     test(row.name, () => {
       const rng = KexRng.fromKeyExchange(
         Scalar.fromBytes(hexToBytes(row.private_key)),

@@ -1,8 +1,8 @@
 import { bytesToHex, hexToBytes, onetimeHashToPoint } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { keyImageOf } from "../packages/protocol/transaction/src/proofs/key-image.ts";
-import { describeBothSets } from "./vectors.ts";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface KeyImageRow {
   readonly name: string;
@@ -12,8 +12,8 @@ interface KeyImageRow {
   readonly key_image: string;
 }
 
-describeBothSets("key_images", (vectors) => {
-  test.each(vectors.rows<KeyImageRow>("key_images/key_images.jsonl"))("$name", (row) => {
+describe("key_images", () => {
+  test.each(referenceVectors.rows<KeyImageRow>("key_images/key_images.jsonl"))("$name", (row) => {
     const privateKey = Scalar.fromBytes(hexToBytes(row.onetime_private_key));
     const publicKey = Point.multiplyBase(privateKey).encode();
     expect(bytesToHex(publicKey)).toBe(row.onetime_public_key);

@@ -8,12 +8,11 @@ import {
   txOutHash,
   txOutMerkleLeaf,
 } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface ProofRow {
   readonly name: string;
-  readonly group: string;
   readonly tx_out: string;
   readonly proof: string;
   readonly index: string;
@@ -27,8 +26,8 @@ interface ProofRow {
   readonly valid: boolean;
 }
 
-describeBothSets("merkle: membership proofs", (vectors) => {
-  test.each(vectors.rows<ProofRow>("merkle/membership_proofs.jsonl"))("$name", (row) => {
+describe("merkle: membership proofs", () => {
+  test.each(referenceVectors.rows<ProofRow>("merkle/membership_proofs.jsonl"))("$name", (row) => {
     const txOut = txOutCodec.decode(hexToBytes(row.tx_out));
     const proof = membershipProofCodec.decode(hexToBytes(row.proof));
     expect(bytesToHex(txOutCodec.encode(txOut))).toBe(row.tx_out);

@@ -1,8 +1,8 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { MerkleTree } from "@mobilecoin-ts/ledger";
 import { deriveProofAtIndex, impliedMerkleRoot } from "@mobilecoin-ts/transaction";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface TreeRow {
   readonly name: string;
@@ -10,8 +10,8 @@ interface TreeRow {
   readonly root_hash: string;
 }
 
-describeBothSets("merkle: trees", (vectors) => {
-  test.each(vectors.rows<TreeRow>("merkle/trees.jsonl"))("$name", (row) => {
+describe("merkle: trees", () => {
+  test.each(referenceVectors.rows<TreeRow>("merkle/trees.jsonl"))("$name", (row) => {
     const tree = new MerkleTree();
     const roots = row.leaf_hashes.map((leaf) => {
       tree.push(hexToBytes(leaf));

@@ -1,7 +1,7 @@
 import { bytesToHex, hexToBytes, Transcript } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { Strobe128 } from "../packages/base/crypto/src/strobe.ts";
-import { describeBothSets } from "./vectors.ts";
+import { referenceVectors } from "./vector-sets.ts";
 
 type TranscriptOperation =
   | { op: "append"; label: string; message: string }
@@ -11,8 +11,8 @@ type StrobeOperation =
   | { op: "meta_ad" | "ad" | "key"; data: string; more: boolean }
   | { op: "prf"; length: number; more: boolean; output: string };
 
-describeBothSets("merlin", (vectors) => {
-  const transcripts = vectors.rows<{
+describe("merlin", () => {
+  const transcripts = referenceVectors.rows<{
     name: string;
     transcript_label: string;
     operations: TranscriptOperation[];
@@ -28,9 +28,11 @@ describeBothSets("merlin", (vectors) => {
     });
   }
 
-  const strobes = vectors.rows<{ name: string; protocol_label: string; operations: StrobeOperation[] }>(
-    "merlin/strobe.jsonl",
-  );
+  const strobes = referenceVectors.rows<{
+    name: string;
+    protocol_label: string;
+    operations: StrobeOperation[];
+  }>("merlin/strobe.jsonl");
   for (const row of strobes) {
     test(`strobe ${row.name}`, () => {
       const strobe = Strobe128.create(hexToBytes(row.protocol_label));

@@ -1,7 +1,7 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { verifyRing } from "../packages/protocol/transaction/src/proofs/ring-verify.ts";
-import { describeBothSets } from "./vectors.ts";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface RingSignatureRow {
   readonly name: string;
@@ -14,8 +14,8 @@ interface RingSignatureRow {
   readonly valid: boolean;
 }
 
-describeBothSets("mlsag", (vectors) => {
-  test.each(vectors.rows<RingSignatureRow>("mlsag/ring_signatures.jsonl"))("$name", (row) => {
+describe("mlsag", () => {
+  test.each(referenceVectors.rows<RingSignatureRow>("mlsag/ring_signatures.jsonl"))("$name", (row) => {
     const verify = () =>
       verifyRing({
         message: hexToBytes(row.message),

@@ -1,8 +1,8 @@
 import { AccountKey, type FogInfo } from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { monitorIdOf } from "@mobilecoin-ts/wallet-service";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface Row {
   name: string;
@@ -25,8 +25,8 @@ function fogOf(row: Row): FogInfo | undefined {
   };
 }
 
-describeBothSets("monitor_ids", (vectors) => {
-  for (const row of vectors.rows<Row>("monitor_ids/monitor_ids.jsonl")) {
+describe("monitor_ids", () => {
+  for (const row of referenceVectors.rows<Row>("monitor_ids/monitor_ids.jsonl")) {
     test(row.name, () => {
       const account = AccountKey.fromRootEntropy(hexToBytes(row.root_entropy), fogOf(row));
       const monitorId = monitorIdOf({

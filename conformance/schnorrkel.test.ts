@@ -1,7 +1,7 @@
 import { bytesToHex, hexToBytes, schnorrkelSign, schnorrkelVerify, utf8 } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface Row {
   name: string;
@@ -15,8 +15,8 @@ interface Row {
   valid: boolean;
 }
 
-describeBothSets("schnorrkel", (vectors) => {
-  for (const row of vectors.rows<Row>("schnorrkel/signatures.jsonl")) {
+describe("schnorrkel", () => {
+  for (const row of referenceVectors.rows<Row>("schnorrkel/signatures.jsonl")) {
     test(row.name, () => {
       const privateKey = Scalar.fromBytes(hexToBytes(row.signer_private_key));
       const signature = schnorrkelSign(privateKey, utf8(row.sign_context), hexToBytes(row.sign_message));

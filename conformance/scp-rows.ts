@@ -20,7 +20,7 @@ export interface QuorumSetRow {
   readonly members: readonly (string | QuorumSetRow)[];
 }
 
-export interface BallotRow {
+interface BallotRow {
   readonly counter: number;
   readonly values: readonly string[];
 }
@@ -92,7 +92,7 @@ export function quorumSetOf(row: QuorumSetRow): QuorumSet {
   };
 }
 
-export const ballotOf = (row: BallotRow): Ballot<bigint> => ({
+const ballotOf = (row: BallotRow): Ballot<bigint> => ({
   counter: row.counter,
   values: row.values.map(BigInt),
 });
@@ -129,7 +129,7 @@ export function messageOf(row: MessageRow): Message<bigint> {
   };
 }
 
-export const compare = (a: bigint, b: bigint) => Number(a > b) - Number(a < b);
+const compare = (a: bigint, b: bigint) => Number(a > b) - Number(a < b);
 export const rules: ValueRules<bigint> = {
   compare,
   isValid: () => true,

@@ -1,7 +1,7 @@
 import { AttestationError, parseTrustedIdentities, type TrustedIdentity } from "@mobilecoin-ts/attestation";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { expect, test } from "vitest";
-import { describeBothSets } from "./vectors.ts";
+import { describe, expect, test } from "vitest";
+import { referenceVectors } from "./vector-sets.ts";
 
 interface SetRow {
   name: string;
@@ -23,8 +23,8 @@ function rowOf(enclave: string, identity: TrustedIdentity) {
   };
 }
 
-describeBothSets("trusted_identities", (vectors) => {
-  for (const row of vectors.rows<SetRow>("trusted_identities/sets.jsonl")) {
+describe("trusted_identities", () => {
+  for (const row of referenceVectors.rows<SetRow>("trusted_identities/sets.jsonl")) {
     test(row.name, () => {
       if (!row.valid) {
         expect(() => parseTrustedIdentities(row.json)).toThrow(AttestationError);

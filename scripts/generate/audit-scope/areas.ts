@@ -70,7 +70,7 @@ export const SCOPE: Scope = {
       risk: "fork the chain, allow a double spend, or reveal rings",
       directories: ["packages/protocol/scp", "packages/node/consensus"],
       checks: {
-        "Reference scenarios": "conformance/scp.test.ts",
+        "Reference scenarios": "conformance/reference/slots.test.ts",
         "Byzantine simulation": "simulations/consensus",
         "power cuts": "integration/failures/power-cut.network.test.ts",
       },

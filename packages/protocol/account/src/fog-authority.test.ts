@@ -24,5 +24,6 @@ test("each kind of failure has its own error code", () => {
   unmarked[63]! &= 0x7f;
   rejection(unmarked, spki, "SignatureParse");
   rejection(signature, spki.slice(1), "Authority");
+  rejection(signature, new Uint8Array(0), "Authority");
   rejection(signFogAuthority(Scalar.ONE, spki), spki, "Authority");
 });

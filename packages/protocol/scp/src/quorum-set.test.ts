@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Message } from "./message.ts";
 import { when } from "./narrowing.ts";
-import { findQuorum, isSatisfied } from "./quorum-search.ts";
+import { findBlockingSet, findQuorum, isSatisfied } from "./quorum-search.ts";
 import {
   isValidQuorumSet,
   nodeKey,
@@ -31,6 +31,18 @@ describe("quorum sets", () => {
 
   test("an absent member makes a set invalid", () => {
     expect(isValidQuorumSet({ threshold: 1, members: [{ kind: "absent" }] })).toBe(false);
+  });
+
+  test("an unreachable threshold at any depth makes a set invalid", () => {
+    const withInnermost = (set: QuorumSet) => nested(1, flat(1, 1), nested(1, flat(1, 2), set));
+    expect(isValidQuorumSet(withInnermost(flat(2, 3, 4)))).toBe(true);
+    expect(isValidQuorumSet(withInnermost(flat(3, 3, 4)))).toBe(false);
+  });
+
+  test("there is no quorum or blocking set before any message arrives", () => {
+    const accept = when<number>(() => true);
+    expect(findQuorum(idOf(1), flat(2, 2, 3, 4), new Map(), accept, true)).toBeUndefined();
+    expect(findBlockingSet(flat(2, 2, 3, 4), new Map(), accept, true)).toBeUndefined();
   });
 
   test("weights multiply across levels, and the first match wins", () => {
