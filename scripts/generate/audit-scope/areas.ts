@@ -60,7 +60,7 @@ export const SCOPE: Scope = {
       risk: "expose secrets to a host",
       directories: ["packages/protocol/attestation", "packages/protocol/connection", "packages/node/enclave"],
       checks: {
-        "SGX evidence": "conformance/sgx.test.ts",
+        "SGX evidence": "conformance/upstream/sgx.upstream.test.ts",
         "session vectors": "conformance/attested-sessions.test.ts",
         "Gramine runs": "docs/internals/testing.md#gramine",
       },

@@ -70,6 +70,40 @@ test("a report must be unaltered and describe a trusted production enclave", () 
   expect([check(debug), check(debug, { allowDebug: true })]).toEqual(["DebugEnclave", "accepted"]);
 });
 
+test("a report is rejected with an altered signature, or if no identity is trusted", () => {
+  expect(check({ signature: valid.signature.with(100, valid.signature[100]! ^ 1) })).toBe("BadSignature");
+  expect(check({}, { identities: [] })).toBe("NoIdentities");
+});
+
+test("a report that needs hardening is accepted only if all of its advisories are mitigated", () => {
+  const advisoryIDs = ["INTEL-SA-1", "INTEL-SA-2"];
+  const report = signReport(
+    writeBody({ isvEnclaveQuoteStatus: "SW_HARDENING_NEEDED", advisoryURL: "url", advisoryIDs }),
+  );
+  const mitigate = (hardeningAdvisories: string[]) => ({
+    identities: [{ ...identities[0], hardeningAdvisories }],
+    rootDer,
+  });
+  expect(verifyIasReport(report, mitigate(advisoryIDs))).toMatchObject({
+    tcbStatus: "SWHardeningNeeded",
+    advisories: advisoryIDs,
+  });
+  expect(check(report, mitigate(["INTEL-SA-1"]))).toBe("Advisories");
+  expect(check(report, mitigate([]))).toBe("Advisories");
+});
+
+test("each member of a report's body is parsed into its own field", () => {
+  const members = { nonce: "nonce", epidPseudonym: "pseudonym", platformInfoBlob: "0a" };
+  expect(parseIasReportBody(writeBody({ ...members, advisoryURL: "url" }))).toMatchObject({
+    ...members,
+    id: "1",
+    timestamp: "2021-01-01T00:00:00",
+    version: "4",
+    advisoryUrl: "url",
+    quote: { signatureLength: undefined },
+  });
+});
+
 test("a chain may omit the root only outside of strict mode", () => {
   expect(check({ chain: [signerDer] })).toBe("BadSignature");
   expect(check({ chain: [signerDer] }, { strict: false })).toBe("accepted");

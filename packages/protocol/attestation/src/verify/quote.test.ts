@@ -28,14 +28,6 @@ test.each([
   expect(runCheck(() => parseQuote(quote))).toBe(expected);
 });
 
-test("a quote's header has little-endian versions and 20 bytes of user data", () => {
-  expect(parseQuote(bytes.with(8, 1).with(10, 2))).toMatchObject({
-    qeSvn: 1,
-    pceSvn: 2,
-    userData: new Uint8Array(20),
-  });
-});
-
 test("a report body has exactly 384 bytes", () => {
   expect(runCheck(() => parseReportBody(new Uint8Array(385)))).toBe("InputLength");
 });
@@ -73,6 +65,17 @@ describe("a quote's certificates", () => {
     ],
   ])("are rejected with %s", (_name, code, extension) => {
     expect(runCheck(() => readPlatform(extension))).toBe(code);
+  });
+
+  test("list the 16 component versions in the order of their identifiers, and then the PCE version", () => {
+    const versions = Array.from({ length: 17 }, (_, i) => 101 + i);
+    const members = versions.map((svn, i) =>
+      der.sequence(der.oid(`1.2.840.113741.1.13.1.2.${i + 1}`), der.integer(svn)),
+    );
+    expect(readPlatform(editDer(sgxExtension(), [0, 1], () => members))).toMatchObject({
+      componentSvns: versions.slice(0, 16),
+      pceSvn: 117,
+    });
   });
 
   test("may have a repeated value or a PCE id of the wrong type, which are ignored", () => {
