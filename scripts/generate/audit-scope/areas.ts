@@ -128,7 +128,7 @@ export const SCOPE: Scope = {
       risk: "miss funds, misread an amount, or expose a wallet or its keys",
       directories: ["packages/protocol/fog", "packages/wallet/sdk", "packages/wallet/client"],
       checks: {
-        "Balance scenarios": "conformance/fog-balance.test.ts",
+        "Balance scenarios": "conformance/upstream/fog-balance.upstream.test.ts",
         "privacy tests": "docs/fog-privacy.md",
         "service client tests": "integration/service-client",
       },

@@ -3,14 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { PROPOSE_TX_RESULTS } from "@mobilecoin-ts/consensus";
-import { encodeArchiveBlock, sampleLedger } from "@mobilecoin-ts/ledger";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { encodeArchiveBlock, sampleLedger, signBlock } from "@mobilecoin-ts/ledger";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { CliError } from "../../core/cli-error.ts";
 import { runDemo } from "./run-demo.ts";
-import { findVectorsDirectory } from "./vectors-directory.ts";
-
-const vectors = findVectorsDirectory();
-const NO_VECTORS = "optional third-party vectors not found (set MOBILECOIN_VECTORS)";
+import type { PublishedBlockRow } from "./vector-blocks.ts";
 
 let directory: string;
 let lines: string[];
@@ -33,6 +31,50 @@ function archiveFiles(): string[] {
     writeFileSync(path, encodeArchiveBlock(data));
     return path;
   });
+}
+
+/** Returns the rows of two generated blocks with three signatures each. The second block's outputs have memos. */
+function createBlockRows(): PublishedBlockRow[] {
+  const recipients = [AccountKey.random().defaultSubaddress];
+  return [0, 1].map((maxTokenId) => {
+    const [, child] = sampleLedger({ recipients, outputsPerRecipient: 8, blockCount: 2, maxTokenId });
+    const { block, contents } = child!;
+    return {
+      network: "mainnet",
+      id: bytesToHex(block.id),
+      version: block.version,
+      parent_id: bytesToHex(block.parentId),
+      index: `${block.index}`,
+      cumulative_txo_count: `${block.cumulativeTxOutCount}`,
+      root_from: `${block.rootElement.range.from}`,
+      root_to: `${block.rootElement.range.to}`,
+      root_hash: bytesToHex(block.rootElement.hash),
+      contents_hash: bytesToHex(block.contentsHash),
+      key_images: contents.keyImages.map(bytesToHex),
+      outputs: contents.outputs.map(({ maskedAmount, targetKey, publicKey, eFogHint, eMemo }) => ({
+        masked_amount_version: maskedAmount!.version,
+        commitment: bytesToHex(maskedAmount!.commitment),
+        masked_value: `${maskedAmount!.maskedValue}`,
+        masked_token_id: bytesToHex(maskedAmount!.maskedTokenId),
+        target_key: bytesToHex(targetKey),
+        public_key: bytesToHex(publicKey),
+        e_fog_hint: bytesToHex(eFogHint),
+        e_memo: eMemo === undefined ? "" : bytesToHex(eMemo),
+      })),
+      signatures: [1, 2, 3].map((seed) => {
+        const { signer, signature } = signBlock(block, new Uint8Array(32).fill(seed), 0n);
+        return { signer: bytesToHex(signer), signature: bytesToHex(signature) };
+      }),
+    };
+  });
+}
+
+function writeBlockRows(rows: readonly PublishedBlockRow[]): void {
+  mkdirSync(join(directory, "blocks"), { recursive: true });
+  writeFileSync(
+    join(directory, "blocks", "blocks.jsonl"),
+    rows.map((row) => `${JSON.stringify(row)}\n`).join(""),
+  );
 }
 
 function expectFullDemo(): void {
@@ -71,12 +113,15 @@ function expectFullDemo(): void {
 }
 
 describe("demo", () => {
-  test("runs the whole demo, starting with real blocks", async ({ skip }) => {
-    if (vectors === undefined) return skip(NO_VECTORS);
+  test("runs the whole demo, starting with the main network blocks in MOBILECOIN_VECTORS", async () => {
+    const rows = createBlockRows();
+    writeBlockRows([...rows, { ...rows[0]!, network: "testnet" }]);
+    vi.stubEnv("MOBILECOIN_VECTORS", directory);
     await runDemo({ archives: [], print });
-    expect(lines.join("\n")).toMatch(
-      /17 signatures in .* ms; with one bit of each id flipped, 0 of them are valid/,
-    );
+    const text = lines.join("\n");
+    expect(text).toContain("2 blocks of the MobileCoin main network");
+    for (const { id } of rows) expect(text).toContain(`id ${id.slice(0, 8)}`);
+    expect(text).toMatch(/\b6 signatures in .* ms; with one bit of each id flipped, 0 of them are valid/);
     expectFullDemo();
   });
 
@@ -119,13 +164,10 @@ describe("demo", () => {
     expect(lines.join("\n")).not.toContain("A local network");
   });
 
-  test("fails if any published part of a real block is corrupted", async ({ skip }) => {
-    if (vectors === undefined) return skip(NO_VECTORS);
-    const [row] = readFileSync(join(vectors, "blocks", "blocks.jsonl"), "utf8").split("\n");
-    const block = JSON.parse(row!);
+  test("fails if any published part of a block is corrupted", async () => {
+    const block = createBlockRows()[0]!;
     const tamper = (hex: string) => `${hex.startsWith("0") ? "1" : "0"}${hex.slice(1)}`;
-    const [signature] = block.signatures;
-    mkdirSync(join(directory, "blocks"));
+    const signature = block.signatures[0]!;
     for (const [tampered, message] of [
       [{ ...block, key_images: block.key_images.map(tamper) }, "matches its contents hash"],
       [{ ...block, parent_id: tamper(block.parent_id) }, "an id that matches its header"],
@@ -135,7 +177,7 @@ describe("demo", () => {
         "signature of main",
       ],
     ] as const) {
-      writeFileSync(join(directory, "blocks", "blocks.jsonl"), JSON.stringify(tampered));
+      writeBlockRows([tampered]);
       const failure = await runDemo({ archives: [], vectors: directory, print }).catch(
         (error: unknown) => error,
       );

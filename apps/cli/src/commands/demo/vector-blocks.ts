@@ -23,7 +23,7 @@ interface OutputRow {
 }
 
 /** A block header as it appears in the test vectors, with bytes in hex and u64 values in decimal. */
-export interface HeaderRow {
+interface HeaderRow {
   readonly id: string;
   readonly version: number;
   readonly parent_id: string;
@@ -35,7 +35,7 @@ export interface HeaderRow {
   readonly contents_hash: string;
 }
 
-export interface ContentsRow {
+interface ContentsRow {
   readonly key_images: readonly string[];
   readonly outputs: readonly OutputRow[];
 }
@@ -74,7 +74,7 @@ export function publishedBlockOf(row: PublishedBlockRow): PublishedBlock {
   };
 }
 
-export function blockOf(row: HeaderRow): Block {
+function blockOf(row: HeaderRow): Block {
   return {
     id: hexToBytes(row.id),
     version: row.version,
@@ -89,7 +89,7 @@ export function blockOf(row: HeaderRow): Block {
   };
 }
 
-export function contentsOf(row: ContentsRow): BlockContents {
+function contentsOf(row: ContentsRow): BlockContents {
   return {
     keyImages: row.key_images.map(hexToBytes),
     outputs: row.outputs.map(txOutOf),
