@@ -61,7 +61,7 @@ export const SCOPE: Scope = {
       directories: ["packages/protocol/attestation", "packages/protocol/connection", "packages/node/enclave"],
       checks: {
         "SGX evidence": "conformance/upstream/sgx.upstream.test.ts",
-        "session vectors": "conformance/attested-sessions.test.ts",
+        "session vectors": "conformance/upstream/sessions.upstream.test.ts",
         "Gramine runs": "docs/internals/testing.md#gramine",
       },
     },
