@@ -5,8 +5,6 @@ import { closeSync, existsSync, mkdtempDisposableSync, openSync, readFileSync, w
 import { constants, getPriority, setPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findVectorsDirectory } from "../apps/cli/src/commands/demo/vectors-directory.ts";
-import { CliError } from "../apps/cli/src/core/cli-error.ts";
 import { isDeclaredSkip, UNDECLARED_SKIP_FIX } from "./test-run/declared-skips.ts";
 import { type Duration, formatSlowest, readDurations, recordDurations } from "./test-run/durations.ts";
 import { type Options, parseOptions, USAGE, UsageError } from "./test-run/options.ts";
@@ -15,12 +13,13 @@ import { showProgress } from "./test-run/progress.ts";
 import { type Failure, readReport, type Skip } from "./test-run/report.ts";
 import type { TestRequest } from "./test-run/request.ts";
 import { listMissing, TIER_NEEDS } from "./test-run/requirements.ts";
-import { formatSummary } from "./test-run/summary.ts";
+import { formatEvidence, formatSummary } from "./test-run/summary.ts";
+import { prepareUpstreamFiles } from "./test-run/upstream-files.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const { options, plan } = readCommandLine();
 /** The patterns of the projects in vitest.config.ts to run. */
-const projects = plan.tiers.map((tier) => `${tier}*`);
+let projects = plan.tiers.map((tier) => `${tier}*`);
 
 let passed = 0;
 const skipped: Skip[] = [];
@@ -29,7 +28,7 @@ const durations: Duration[] = [];
 
 if (options.slowest) {
   process.stdout.write(formatSlowest(readDurations().filter(isSelected)));
-} else if (!checkEnvironment()) {
+} else if (!checkEnvironment() || !(await prepareUpstream())) {
   finish();
 } else if (options.watch) {
   process.stdout.write(plan.notice);
@@ -78,14 +77,29 @@ function checkEnvironment(): boolean {
   const isWholeTiers = !options.isFiltered && !options.changed;
   const needs = options.strict && isWholeTiers ? plan.tiers.flatMap((tier) => TIER_NEEDS[tier]) : [];
   const problems = listMissing(needs);
-  try {
-    findVectorsDirectory();
-  } catch (error) {
-    if (!(error instanceof CliError)) throw error;
-    problems.push(error.message);
-  }
   if (problems.length > 0) failures.push({ where: "the environment", reason: problems.join("\n") });
   return problems.length === 0;
+}
+
+/** Provides the upstream tier's files if that tier runs. Returns false, and records a failure, if the run cannot continue. */
+async function prepareUpstream(): Promise<boolean> {
+  if (!plan.tiers.includes("upstream")) return true;
+  const interrupted = new AbortController();
+  const interrupt = () => interrupted.abort();
+  process.once("SIGINT", interrupt);
+  const problem = await prepareUpstreamFiles(interrupted.signal);
+  process.off("SIGINT", interrupt);
+  if (interrupted.signal.aborted) process.exit(130);
+  if (problem === undefined) return true;
+
+  if (!problem.isUnreachable || !options["skip-offline"]) {
+    failures.push({ where: "the upstream files", reason: problem.reason });
+    return false;
+  }
+  process.stdout.write(`${problem.reason}\n`);
+  skipped.push({ file: "upstream", reason: "the files could not be downloaded" });
+  projects = projects.filter((project) => project !== "upstream*");
+  return true;
 }
 
 async function runChecks(): Promise<void> {
@@ -155,6 +169,7 @@ async function runTests(): Promise<void> {
   const { exitCode: status, signalCode: signal } = child;
   if (status !== 0) process.stdout.write(readFileSync(logPath));
   const report = readReport(path);
+  process.stdout.write(formatEvidence(report.evidence));
   passed += report.passed;
   for (const skip of report.skipped) {
     if (!options.strict || isDeclaredSkip(skip.reason)) skipped.push(skip);

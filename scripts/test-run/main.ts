@@ -3,8 +3,14 @@
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { type Reporter, type SerializedError, startVitest, type TestCase } from "vitest/node";
-import { type Failure, tell } from "./report.ts";
+import {
+  type Reporter,
+  type SerializedError,
+  startVitest,
+  type TestCase,
+  type TestModule,
+} from "vitest/node";
+import { type Evidence, type Failure, tell } from "./report.ts";
 import { requestSchema } from "./request.ts";
 
 const MAX_REASON_LINES = 25;
@@ -38,6 +44,15 @@ function findSkipReason(test: TestCase): string {
     : "not applicable to this platform or setup (--verbose lists the tests)";
 }
 
+/** Returns the top-level suites that have failed or have passed in full. A filtered run proves only part of a claim. */
+function listEvidence(module: TestModule): Evidence[] {
+  return [...module.children.suites()].flatMap((suite) => {
+    const isProven =
+      suite.ok() && [...suite.children.allTests()].every((test) => test.result().state === "passed");
+    return isProven || !suite.ok() ? [{ claim: suite.name, isProven }] : [];
+  });
+}
+
 const reporter: Reporter = {
   onTestRunStart: (files) => tell(report, { kind: "planned", files: files.length }),
   onTestModuleStart: ({ relativeModuleId: file }) => tell(report, { kind: "begun", file }),
@@ -50,10 +65,12 @@ const reporter: Reporter = {
       .map((test) => ({ test, ...test.result() }));
     const suites = [module, ...module.children.allSuites()].filter((suite) => suite.errors().length > 0);
     const { collectDuration, duration } = module.diagnostic();
+    const tier = module.project.name.split(" ")[0] ?? "";
     tell(report, {
       kind: "ended",
       file,
-      tier: module.project.name.split(" ")[0] ?? "",
+      tier,
+      evidence: tier === "upstream" ? listEvidence(module) : [],
       seconds: (collectDuration + duration) / 1000,
       passed: tests.filter(({ state }) => state === "passed").length,
       skipped: tests

@@ -8,6 +8,8 @@ test.each([
   ["--watch static", "", "--watch cannot be combined with the static tier"],
   ["--watch --strict", "", "--watch cannot be combined with --strict"],
   ["--slowest --changed", "", "--slowest cannot be combined with --changed"],
+  ["unit --skip-offline", "", "--skip-offline needs the upstream tier"],
+  ["upstream --skip-offline --strict", "", "--skip-offline cannot be combined with --strict"],
   ["--changed", "1/2", "cannot be combined with --changed"],
   ["sdk", "1/2", "cannot be combined with a FILE"],
   ["unit", "3/2", "expected INDEX/COUNT"],

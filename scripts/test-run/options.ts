@@ -21,6 +21,8 @@ test files except upstream if you specify a FILE or -t.
   --watch      rerun the affected tests whenever a file changes; runs no static checks
   --verbose    list every test, and show the logs of passing tests
   --strict     fail if a required program is missing, or if a test is skipped for an undeclared reason
+  --skip-offline
+               report the upstream tier as skipped, instead of failing, if its files cannot be downloaded
   --slowest    list the slowest files of earlier runs, instead of running tests
   --mutate     test the tests with mutated sources; must come first (npm test -- --mutate --help)
 `;
@@ -43,6 +45,10 @@ export function parseOptions(args: readonly string[], shardVariable = "") {
     throw new UsageError("the static checks take no FILE or -t");
 
   const { changed, slowest, strict, verbose, watch } = values;
+  if (values["skip-offline"]) {
+    if (!namedTiers.includes("upstream")) throw new UsageError("--skip-offline needs the upstream tier");
+    rejectAny("--skip-offline", { "--slowest": slowest, "--strict": strict, "--watch": watch });
+  }
   if (watch) rejectAny("--watch", { "the static tier": namedTiers.includes(STATIC), "--strict": strict });
   if (slowest)
     rejectAny("--slowest", {
@@ -69,6 +75,7 @@ function parseArguments(args: readonly string[]) {
       options: {
         changed: { type: "boolean", default: false },
         help: { type: "boolean", short: "h", default: false },
+        "skip-offline": { type: "boolean", default: false },
         slowest: { type: "boolean", default: false },
         strict: { type: "boolean", default: false },
         testNamePattern: { type: "string", short: "t" },

@@ -18,6 +18,11 @@ test("only a run of the whole slow tier looks for unused code, and only in its f
   expect(plan("", "slow", "2/2").checks).toEqual([]);
 });
 
+test("the upstream tier, which may use the network, runs only if it is named", () => {
+  for (const args of ["", "conformance/", "-t quote"]) expect(plan("", args).tiers).not.toContain("upstream");
+  expect(plan("", "upstream sgx")).toMatchObject({ tiers: ["upstream"], files: ["sgx"] });
+});
+
 describe("--changed", () => {
   const [A, B, NETWORK] = ["apps/x/a.test.ts", "apps/x/b.test.ts", "apps/x/a.network.test.ts"];
   const createClean = () => createRepository({ [A]: "", [B]: "", [NETWORK]: "", "apps/y/c.test.ts": "" });

@@ -13,6 +13,12 @@ export interface Skip {
   readonly reason: string;
 }
 
+/** A top-level suite of the upstream tier, whose name states what its files prove. */
+export interface Evidence {
+  readonly claim: string;
+  readonly isProven: boolean;
+}
+
 /** A test run event. Events are appended one per line as they occur, so an interrupted run still leaves a report. */
 export type TestEvent =
   | { readonly kind: "planned"; readonly files: number }
@@ -25,6 +31,7 @@ export type TestEvent =
       readonly passed: number;
       readonly skipped: readonly Skip[];
       readonly failures: readonly Failure[];
+      readonly evidence: readonly Evidence[];
     }
   /** An error thrown or rejected outside any test. */
   | { readonly kind: "stray"; readonly failure: Failure };
@@ -35,6 +42,7 @@ export interface TestReport {
   readonly passed: number;
   readonly skipped: readonly Skip[];
   readonly failures: readonly Failure[];
+  readonly evidence: readonly Evidence[];
   readonly durations: readonly Duration[];
   /** The files that had started but not finished when the run ended. */
   readonly unfinished: readonly string[];
@@ -58,6 +66,7 @@ export function readReport(path: string): TestReport {
       if (event.kind === "planned" || event.kind === "begun") return [];
       return event.kind === "ended" ? event.failures : [event.failure];
     }),
+    evidence: ended.toSorted((a, b) => a.file.localeCompare(b.file)).flatMap(({ evidence }) => evidence),
     durations: ended.map(({ tier, file, seconds }) => ({ tier, name: file, seconds })),
     unfinished: events.flatMap((event) =>
       event.kind === "begun" && !files.has(event.file) ? [event.file] : [],

@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import type { Failure, Skip, TestReport } from "./report.ts";
+import type { Evidence, Failure, Skip, TestReport } from "./report.ts";
 
 /** Returns one line per skip reason, then every failure, then the counts. `runProgram` and `.ci/run` parse it. */
 export function formatSummary({
@@ -12,6 +12,11 @@ export function formatSummary({
     ...failures.map(formatFailure),
     `\n${passed} passed, ${failures.length} failed, ${skipped.length} skipped\n`,
   ].join("");
+}
+
+/** Returns one line for each claim that the upstream tier has checked. */
+export function formatEvidence(evidence: readonly Evidence[]): string {
+  return evidence.map(({ claim, isProven }) => `${isProven ? "  passed" : "  failed"}  ${claim}\n`).join("");
 }
 
 function formatSkips(skipped: readonly Skip[]): string[] {
