@@ -57,7 +57,7 @@ export type Requirement = keyof typeof PROBES;
 
 /** The requirements of each tier of test files. Simulations declare theirs in their catalog. */
 export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
-  unit: ["OpenSSL", "lmdb-utils"],
+  unit: ["OpenSSL"],
   slow: ["OpenSSL", "lmdb-utils", "ansible-lint"],
   upstream: [],
   network: ["Helm 4", "Prometheus", "nginx", "OpenSSL", "user namespaces"],

@@ -1,4 +1,4 @@
-import { chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chownSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { Writable } from "node:stream";
@@ -122,16 +122,18 @@ test("a waiver prefers flags to the file, and never mixes the file with the envi
   await expect(waive("--environment-file", save("MC_LEDGER_PATH=ledger"))).rejects.toThrow("is not set");
 });
 
-test.runIf(process.geteuid?.() === 0)("root writes a waiver as the node's user", async () => {
+test.skipIf(process.platform === "win32")("root writes a waiver as the node's user", async () => {
   const events: string[] = [];
   // Worker threads cannot change their user.
   for (const name of ["seteuid", "setegid"] as const)
     vi.spyOn(process, name).mockImplementation((id) => void events.push(`${name} ${id}`));
-  chownSync(directory, 1001, 1002);
+  if (process.geteuid?.() === 0) chownSync(directory, 1001, 1002);
+  else vi.spyOn(process, "geteuid").mockReturnValue(0);
+  const { uid, gid } = statSync(directory);
   await runAsOwner(join(directory, "key"), async () => void events.push("waiver"));
   expect(events).toEqual([
-    "setegid 1002",
-    "seteuid 1001",
+    `setegid ${gid}`,
+    `seteuid ${uid}`,
     "waiver",
     "seteuid 0",
     `setegid ${process.getegid?.()}`,
