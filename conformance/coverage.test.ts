@@ -3,18 +3,14 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { referenceVectors } from "./vector-sets.ts";
 
-const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname })
+const sources = globSync("**/*.test.ts", { cwd: import.meta.dirname, exclude: ["upstream"] })
   .map((path) => readFileSync(join(import.meta.dirname, path), "utf8"))
   .join("\n");
 
-/** Returns the source code of all top-level suites that are declared with one of the given functions. */
-function findSuites(...functions: readonly string[]): string {
-  return sources.match(new RegExp(`^(${functions.join("|")})\\(.*?^\\}\\);`, "gms"))?.join("\n") ?? "";
-}
+/** The source code of all top-level suites that have no condition. */
+const unconditional = sources.match(/^describe\(.*?^\}\);/gms)?.join("\n") ?? "";
 
 describe("the reference's vectors", () => {
-  const unconditional = findSuites("describe", "describeBothSets");
-
   test.each(referenceVectors.files())("%s has rows and is read by a suite that always runs", (path) => {
     expect(unconditional.includes(`"${path}"`), "no such suite reads this file").toBe(true);
     const names = referenceVectors.rows(path).map(({ name }) => name);
@@ -22,7 +18,7 @@ describe("the reference's vectors", () => {
     expect(new Set(names).size).toBe(names.length);
   });
 
-  test("those suites skip nothing and need no third-party files", () => {
-    expect(unconditional.match(/\b(skip|skipIf|runIf|(load|read)Vector\w+)[.(<].*/g)).toBeNull();
+  test("those suites skip nothing", () => {
+    expect(unconditional.match(/\b(skip|skipIf|runIf)[.(<].*/g)).toBeNull();
   });
 });

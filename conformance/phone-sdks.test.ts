@@ -38,7 +38,7 @@ const MOB = 10n ** 12n;
 
 function loadMessages(directory: string) {
   const path = fileURLToPath(new URL(directory, import.meta.url));
-  const rows = new VectorSet(path, { isCompressed: true }).rows<MessageRow>("messages.jsonl");
+  const rows = new VectorSet(path).rows<MessageRow>("messages.jsonl");
   const readText = (name: string) => {
     const row = rows.find((candidate) => candidate.name === name);
     if (row === undefined) throw new Error(`no row of ${directory} is named ${name}`);

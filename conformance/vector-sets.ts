@@ -3,17 +3,15 @@ import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliDecompressSync } from "node:zlib";
 
-/** A row of a `.jsonl` file or an element of `cases.json`. The caller specifies the expected type. */
-export type VectorRow = Readonly<Record<string, unknown>>;
+/** A row of a `.jsonl` file. The caller specifies the expected type. */
+type VectorRow = Readonly<Record<string, unknown>>;
 
-/** A directory of vectors, with one subdirectory per subject. Paths never include the `.br` extension. */
+/** A directory of compressed vectors, with one subdirectory per subject. Paths never include the `.br` extension. */
 export class VectorSet {
   readonly #directory: string;
-  readonly #isCompressed: boolean;
 
-  constructor(directory: string, { isCompressed }: { readonly isCompressed: boolean }) {
+  constructor(directory: string) {
     this.#directory = directory;
-    this.#isCompressed = isCompressed;
   }
 
   /** Parses a `.jsonl` file, which has one JSON object per line. An empty file has no rows. */
@@ -25,14 +23,7 @@ export class VectorSet {
   }
 
   text(path: string): string {
-    return new TextDecoder().decode(this.bytes(path));
-  }
-
-  bytes(path: string): Uint8Array {
-    const file = join(this.#directory, path);
-    return new Uint8Array(
-      this.#isCompressed ? brotliDecompressSync(readFileSync(`${file}.br`)) : readFileSync(file),
-    );
+    return brotliDecompressSync(readFileSync(join(this.#directory, `${path}.br`))).toString();
   }
 
   /** Returns every file in the subject directories as a sorted list of `subject/path`. */
@@ -47,6 +38,4 @@ export class VectorSet {
 }
 
 /** The vectors that the reference generated. They are part of the repository. */
-export const referenceVectors = new VectorSet(fileURLToPath(new URL("./vectors", import.meta.url)), {
-  isCompressed: true,
-});
+export const referenceVectors = new VectorSet(fileURLToPath(new URL("./vectors", import.meta.url)));

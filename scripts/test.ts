@@ -14,7 +14,7 @@ import { type Failure, readReport, type Skip } from "./test-run/report.ts";
 import type { TestRequest } from "./test-run/request.ts";
 import { listMissing, TIER_NEEDS } from "./test-run/requirements.ts";
 import { formatEvidence, formatSummary } from "./test-run/summary.ts";
-import { prepareUpstreamFiles } from "./test-run/upstream-files.ts";
+import { prepareUpstreamFiles } from "./test-run/upstream/prepare-files.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const { options, plan } = readCommandLine();

@@ -25,13 +25,10 @@ export const SOURCES = {
         "52605780edbb3b8dd18930dcd82fa306da5d2f2ff230178329f421924c5eb6d1",
       "verifier/data/tests/processor_crl.der":
         "552081603489fcaa5f31629f87788617344260261bd3d3f0c07daf083612ee8c",
-      "verifier/data/tests/processor_crl.pem":
-        "1fe6ef76be011ef6ac6078bd762977ea1f79ea478276cad3f90ca1e459b6c13f",
       "verifier/data/tests/qe_identity.json":
         "ddfb2009f128a4aa314ec9be76f4d199d79f32e061a07c1195a7d54d97f3e66a",
       "verifier/data/tests/root_ca.pem": "194123d2a18be2beb525d0f0cc10a8998be1e63d7a0ecb723cb194f3e9833912",
       "verifier/data/tests/root_crl.der": "f64b58a120f2882219944f1c0e0e3d87e8a02313e39c5d0bc658bdbcf524c41c",
-      "verifier/data/tests/root_crl.pem": "4830cf92519189f1539fa2591b4339cc206b318c74b36c8711956615b11b39ca",
       "verifier/data/tests/tcb_signer.pem":
         "e5a4343b85fde3bcf7879b8a8ccf9b5e02e8a7a8fb787970a5286097262ce64c",
     },

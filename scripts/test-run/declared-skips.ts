@@ -1,7 +1,5 @@
 /** The only skips that strict mode accepts, by the reason that a test reports. Each comment says why no setup can avoid it. */
 const DECLARED_SKIPS: ReadonlySet<string> = new Set([
-  // These vectors are not part of the repository.
-  "optional third-party vectors not found (set MOBILECOIN_VECTORS)",
   // Only a patched Gramine enforces the size without SGX hardware.
   "this gramine-direct ignores the enclave size, so the sizes were not tested",
   // React Native ships only the compiler, so the matching engine has to be built from source.

@@ -44,7 +44,7 @@ export function slip10KeyFromSeed(seed: Uint8Array, accountIndex: number): Uint8
  * Expands a SLIP-10 key into the 64-byte view and spend keys, before they are reduced to scalars. Throws
  * `LengthMismatch`.
  */
-export function slip10WideKeys(slip10Key: Uint8Array): { view: Uint8Array; spend: Uint8Array } {
+function slip10WideKeys(slip10Key: Uint8Array): { view: Uint8Array; spend: Uint8Array } {
   requireLength(slip10Key, 32, "SLIP-10 key");
   const expand = (salt: string) => hkdfSha512({ salt, key: slip10Key, length: 64 });
   return {

@@ -62,7 +62,7 @@ export function loadMainNetworkBlocks(directory: string): readonly PublishedBloc
   return blocks.length === 0 ? undefined : blocks;
 }
 
-export function publishedBlockOf(row: PublishedBlockRow): PublishedBlock {
+function publishedBlockOf(row: PublishedBlockRow): PublishedBlock {
   return {
     block: blockOf(row),
     contents: contentsOf(row),

@@ -1,11 +1,11 @@
 import { join } from "node:path";
-import { checkFiles, downloadFiles, UnreachableError } from "../../conformance/upstream/download.ts";
 import {
   DIRECTORY_VARIABLE,
   DOWNLOAD_DIRECTORY,
   findSuppliedDirectory,
-} from "../../conformance/upstream/files.ts";
-import { SOURCES } from "../../conformance/upstream/sources.ts";
+} from "../../../conformance/upstream/files.ts";
+import { SOURCES } from "../../../conformance/upstream/sources.ts";
+import { checkFiles, downloadFiles, UnreachableError } from "./download.ts";
 
 export interface UpstreamProblem {
   readonly reason: string;

@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { createDirectory, createRepository } from "../../scripts/test-run/testing/repository.ts";
+import { readUpstream } from "../../../conformance/upstream/files.ts";
+import { createDirectory, createRepository } from "../testing/repository.ts";
 import { checkFiles, downloadFiles, UnreachableError } from "./download.ts";
-import { readUpstream } from "./files.ts";
 
 const PATH = "Tests/Key+Fixtures.swift";
 const TEXT = "first line\nsecond line\n";
