@@ -12,7 +12,8 @@ import {
 import { mainnet, testnet } from "@mobilecoin-ts/sdk";
 import { WireError } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
-import { flipBit, listOffsets, type RecordedIasReport, testIasReport } from "./recorded-ias-report.ts";
+import { flipBit, listOffsets } from "./bit-flips.ts";
+import { type RecordedIasReport, testIasReport } from "./recorded-ias-report.ts";
 import { readEnclaveIdentity, readSignerIdentity, SwiftFixture } from "./swift-fixtures.ts";
 
 interface Recording extends Omit<RecordedIasReport, "report"> {

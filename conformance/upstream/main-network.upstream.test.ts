@@ -28,7 +28,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
 import { checkBlock } from "../../apps/explorer/src/verify/check-block.ts";
-import { findAcceptedFlips, flipBit } from "./accepted-flips.ts";
+import { findAcceptedFlips, flipBit } from "./bit-flips.ts";
 import { readBlocks, readBurn, readMint, readMintConfigTx } from "./explorer-payloads.ts";
 
 const blocks = readBlocks();

@@ -13,6 +13,7 @@ import { base64 } from "@scure/base";
 import { expect, test } from "vitest";
 import { z } from "zod";
 import { evidenceCheck } from "../../apps/explorer/src/verify/evidence-check.ts";
+import { flipBit, listOffsets } from "./bit-flips.ts";
 
 export interface RecordedIasReport {
   readonly report: VerificationReport;
@@ -34,16 +35,6 @@ const bodySchema = z.object({
   isvEnclaveQuoteStatus: z.string(),
   isvEnclaveQuoteBody: z.string().transform((text) => base64.decode(text)),
 });
-
-/** Returns a copy with one bit flipped in the byte at `offset`. The bit rotates from byte to byte. */
-export function flipBit(bytes: Uint8Array, offset: number): Uint8Array {
-  return bytes.with(offset, bytes[offset]! ^ (1 << (offset % 8)));
-}
-
-/** Returns the offsets from `start` up to but excluding `end`. */
-export function listOffsets(start: number, end: number, stride = 1): number[] {
-  return Array.from({ length: Math.ceil((end - start) / stride) }, (_, i) => start + i * stride);
-}
 
 /** Returns the code of the `AttestationError` that `verify` throws, or "accepted". */
 export function findOutcome(verify: () => unknown): string {

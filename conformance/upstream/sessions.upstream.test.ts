@@ -13,7 +13,8 @@ import { NoiseHandshake, utf8 } from "@mobilecoin-ts/crypto";
 import { Xoshiro256StarStar } from "@mobilecoin-ts/crypto/test-rng";
 import { base64 } from "@scure/base";
 import { describe, expect, test } from "vitest";
-import { findOutcome, flipBit, listOffsets, testIasReport } from "./recorded-ias-report.ts";
+import { flipBit, listOffsets } from "./bit-flips.ts";
+import { findOutcome, testIasReport } from "./recorded-ias-report.ts";
 import { readEnclaveIdentity, readSignerIdentity, SwiftFixture } from "./swift-fixtures.ts";
 
 const EMPTY = new Uint8Array(0);

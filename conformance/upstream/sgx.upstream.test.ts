@@ -28,6 +28,7 @@ import {
 import { concat, u64le } from "@mobilecoin-ts/crypto";
 import { Quote as IndependentQuote } from "@phala/dcap-qvl";
 import { describe, expect, test } from "vitest";
+import { flipBit } from "./bit-flips.ts";
 import { readUpstream, readUpstreamText } from "./files.ts";
 
 const DIRECTORY = "verifier/data/tests";
@@ -86,8 +87,6 @@ function verify({ quote: bytes = quote, collateral: replaced, ...options }: Chan
   );
 }
 
-const flipBit = (bytes: Uint8Array, offset: number, bit = 0) =>
-  bytes.with(offset, bytes[offset]! ^ (1 << bit));
 const rejected = (code: AttestationErrorCode) => expect.objectContaining({ code });
 
 describe("A production SGX quote verifies against Intel's collateral of 2023-07-12, if one expired revocation list is allowed", () => {
@@ -221,7 +220,7 @@ describe("That quote is rejected with a flipped bit, an untrusted identity, or e
     const offsets = [...quote.keys()].filter((offset) => offset % 11 === 0 || offset === quote.length - 1);
     expect(offsets).toHaveLength(420);
     for (const offset of offsets) {
-      const corrupted = flipBit(quote, offset, offset % 8);
+      const corrupted = flipBit(quote, offset);
       expect(() => verify({ quote: corrupted }), `byte ${offset}`).toThrow(AttestationError);
     }
   });
@@ -251,6 +250,6 @@ describe("An enclave signature (SIGSTRUCT) from the reference's tests verifies, 
   // The remaining bytes are Q1 and Q2, which only help the CPU to verify the signature.
   test("a flipped bit in any of the first 1,040 bytes is rejected", () => {
     const offsets = Array.from({ length: 1040 }, (_, offset) => offset);
-    expect(offsets.filter((offset) => isAccepted(flipBit(bytes, offset, offset % 8)))).toEqual([]);
+    expect(offsets.filter((offset) => isAccepted(flipBit(bytes, offset)))).toEqual([]);
   });
 });

@@ -18,7 +18,7 @@ import {
   verifyRingCt,
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
-import { findAcceptedFlips, flipBit } from "./accepted-flips.ts";
+import { findAcceptedFlips, flipBit } from "./bit-flips.ts";
 import { readSignerExample } from "./signer-example.ts";
 
 const { mnemonic, proposal } = readSignerExample();

@@ -6,6 +6,11 @@ export function flipBit(bytes: Uint8Array, offset = 0): Uint8Array {
   return bytes.map((byte, i) => (i === offset ? byte ^ (1 << (offset % 8)) : byte));
 }
 
+/** Returns the offsets from `start` up to but excluding `end`. */
+export function listOffsets(start: number, end: number, stride = 1): number[] {
+  return Array.from({ length: Math.ceil((end - start) / stride) }, (_, i) => start + i * stride);
+}
+
 /**
  * Flips one bit in every `stride`-th byte, and returns the offsets at which `isValid` still returns true. A decoding or
  * transaction error counts as a rejection. Throws any other error, or if the original bytes are invalid.
@@ -17,7 +22,7 @@ export function findAcceptedFlips(
 ): number[] {
   if (!isValid(bytes)) throw new Error("the original bytes are invalid, so a rejection would prove nothing");
   const accepted: number[] = [];
-  for (let offset = 0; offset < bytes.length; offset += stride) {
+  for (const offset of listOffsets(0, bytes.length, stride)) {
     try {
       if (isValid(flipBit(bytes, offset))) accepted.push(offset);
     } catch (error) {
