@@ -86,10 +86,11 @@ async function prepareUpstream(): Promise<boolean> {
   if (!plan.tiers.includes("upstream")) return true;
   const interrupted = new AbortController();
   const interrupt = () => interrupted.abort();
-  process.once("SIGINT", interrupt);
+  // Ctrl-C arrives twice, from the terminal and from the launcher.
+  process.on("SIGINT", interrupt);
   const problem = await prepareUpstreamFiles(interrupted.signal);
-  process.off("SIGINT", interrupt);
   if (interrupted.signal.aborted) process.exit(130);
+  process.off("SIGINT", interrupt);
   if (problem === undefined) return true;
 
   if (!problem.isUnreachable || !options["skip-offline"]) {

@@ -14,7 +14,9 @@ type Path<Name extends Repository> = keyof (typeof SOURCES)[Name]["files"] & str
 
 /** Returns the directory that replaces the download, if there is one. */
 export function findSuppliedDirectory(): string | undefined {
-  return process.env[DIRECTORY_VARIABLE] || undefined;
+  const directory = process.env[DIRECTORY_VARIABLE];
+  // npm runs scripts in the repository's root, and stores the user's directory in INIT_CWD.
+  return directory ? resolve(process.env.INIT_CWD ?? "", directory) : undefined;
 }
 
 /** Returns a file's bytes. Throws if it is missing or has another hash. */

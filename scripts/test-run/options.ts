@@ -5,7 +5,7 @@ import { isTier } from "./tiers.ts";
 export const USAGE = `Usage: npm test -- [TIER...] [FILE...] [options]
 
 Runs the test files that are in a TIER and whose path contains a FILE. The default tiers are static and unit, or all tiers of
-test files except upstream if you specify a FILE or -t.
+test files if you specify a FILE or -t. The upstream tier runs only if you name it or one of its files.
 
   static     the type checker, the linter, and the checks for layering and tiers
   unit       tests that need nothing else (*.test.ts)

@@ -17,14 +17,17 @@ export interface Plan {
   readonly notice: string;
 }
 
-/** The default tiers of a FILE or -t. */
-const FILTERED_TIERS = TIERS.filter((tier) => tier !== "upstream");
+/** Returns the default tiers of a FILE or -t. The upstream tier may use the network, so a FILE must name its tests. */
+function findFilteredTiers(files: readonly string[]): readonly Tier[] {
+  const namesUpstream = files.some((file) => /conformance[/\\]upstream|\.upstream\./.test(file));
+  return TIERS.filter((tier) => tier !== "upstream" || namesUpstream);
+}
 
 /** Returns the plan for the repository at `root`. Throws `UsageError` if `--changed` cannot run as requested. */
 export function createPlan(root: string, options: Options): Plan {
   const { namedTiers, files, isFiltered, shard } = options;
   const tiers: readonly string[] =
-    namedTiers.length > 0 ? namedTiers : isFiltered ? FILTERED_TIERS : [STATIC, "unit"];
+    namedTiers.length > 0 ? namedTiers : isFiltered ? findFilteredTiers(files) : [STATIC, "unit"];
   if (options.changed) return planChanged(root, options, tiers.includes(STATIC));
   const runsChecks = shard === undefined || shard.index === 1;
   return {

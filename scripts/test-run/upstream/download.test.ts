@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { readUpstream } from "../../../conformance/upstream/files.ts";
 import { createDirectory, createRepository } from "../testing/repository.ts";
 import { checkFiles, downloadFiles, UnreachableError } from "./download.ts";
@@ -10,6 +10,9 @@ import { checkFiles, downloadFiles, UnreachableError } from "./download.ts";
 const PATH = "Tests/Key+Fixtures.swift";
 const TEXT = "first line\nsecond line\n";
 const hash = (text: string) => createHash("sha256").update(text).digest("hex");
+
+beforeEach(() => void vi.stubEnv("GIT_ALLOW_PROTOCOL", "file"));
+afterEach(() => void vi.unstubAllEnvs());
 
 /** Returns a source whose pinned commit is only on a side branch, and asks for CRLF line endings. */
 function createSource() {
@@ -29,7 +32,6 @@ test("downloads only the pinned files, byte for byte, and replaces a changed one
   expect(checkFiles(source, root).get(PATH)).toContain(`got ${hash("changed")}`);
   // A Git hook that runs the tests sets this variable.
   vi.stubEnv("GIT_OBJECT_DIRECTORY", join(root, "objects"));
-  onTestFinished(() => void vi.unstubAllEnvs());
 
   await downloadFiles(source, [PATH], root);
   expect(readFileSync(join(root, PATH), "utf8")).toBe(TEXT);
@@ -60,9 +62,9 @@ test("names the file and the repository if the repository cannot be reached", as
   expect(readdirSync(root)).toEqual([]);
 });
 
-test("a test cannot read a file that has another hash", () => {
+test("a test cannot read a file that has another hash, from a directory relative to the user's", () => {
   const { root } = createDirectory({ "mobilecoin/sgx/css/src/valid.css": "changed" });
-  vi.stubEnv("MOBILECOIN_UPSTREAM", root);
-  onTestFinished(() => void vi.unstubAllEnvs());
+  vi.stubEnv("INIT_CWD", join(root, "mobilecoin"));
+  vi.stubEnv("MOBILECOIN_UPSTREAM", "..");
   expect(() => readUpstream("mobilecoin", "sgx/css/src/valid.css")).toThrow("expected the SHA-256");
 });

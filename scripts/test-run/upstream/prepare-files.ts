@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import {
   DIRECTORY_VARIABLE,
@@ -16,6 +17,11 @@ export interface UpstreamProblem {
 /** Checks the upstream tier's files, and downloads the missing ones unless a directory is supplied. Returns the first problem. */
 export async function prepareUpstreamFiles(signal: AbortSignal): Promise<UpstreamProblem | undefined> {
   const supplied = findSuppliedDirectory();
+  if (supplied !== undefined && !existsSync(supplied)) {
+    const reason = `${DIRECTORY_VARIABLE} is set to ${supplied}, which does not exist: correct it, or unset it to download the files`;
+    return { reason, isUnreachable: false };
+  }
+
   for (const [name, source] of Object.entries(SOURCES)) {
     const directory = join(supplied ?? DOWNLOAD_DIRECTORY, name);
     const problems = checkFiles(source, directory);
@@ -25,6 +31,8 @@ export async function prepareUpstreamFiles(signal: AbortSignal): Promise<Upstrea
       return { reason: [...problems.values(), advice].join("\n"), isUnreachable: false };
     }
 
+    for (const [path, problem] of problems)
+      if (existsSync(join(directory, path))) process.stdout.write(`Replacing ${problem}\n`);
     process.stdout.write(
       `Downloading ${problems.size === 1 ? "1 file" : `${problems.size} files`} from ${source.url} ...\n`,
     );

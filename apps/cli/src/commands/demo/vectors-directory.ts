@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { CliError } from "../../core/cli-error.ts";
 
 /**
- * Returns the directory of the optional third-party test vectors: `MOBILECOIN_VECTORS`, or `../shared/vectors` next to
+ * Returns the directory of the optional file of main network blocks: `MOBILECOIN_VECTORS`, or `../shared/vectors` next to
  * the checkout. Returns undefined if the variable is unset or empty and the default directory does not exist.
  *
  * @throws CliError if `MOBILECOIN_VECTORS` is not a directory.
