@@ -22,7 +22,7 @@ test files if you specify a FILE or -t. The upstream tier runs only if you name 
   --verbose    list every test, and show the logs of passing tests
   --strict     fail if a required program is missing, or if a test is skipped for an undeclared reason
   --skip-offline
-               report the upstream tier as skipped, instead of failing, if its files cannot be downloaded
+               report the upstream tier as skipped, instead of failing, if a repository cannot be reached
   --slowest    list the slowest files of earlier runs, instead of running tests
   --mutate     test the tests with mutated sources; must come first (npm test -- --mutate --help)
 `;

@@ -61,7 +61,7 @@ export const SCOPE: Scope = {
       directories: ["packages/protocol/attestation", "packages/protocol/connection", "packages/node/enclave"],
       checks: {
         "SGX evidence": "conformance/upstream/sgx.upstream.test.ts",
-        "session vectors": "conformance/upstream/sessions.upstream.test.ts",
+        "recorded session": "conformance/upstream/sessions.upstream.test.ts",
         "Gramine runs": "docs/internals/testing.md#gramine",
       },
     },
@@ -128,7 +128,7 @@ export const SCOPE: Scope = {
       risk: "miss funds, misread an amount, or expose a wallet or its keys",
       directories: ["packages/protocol/fog", "packages/wallet/sdk", "packages/wallet/client"],
       checks: {
-        "Balance scenarios": "conformance/upstream/fog-balance.upstream.test.ts",
+        "Balance scenario": "conformance/upstream/fog-balance.upstream.test.ts",
         "privacy tests": "docs/fog-privacy.md",
         "service client tests": "integration/service-client",
       },

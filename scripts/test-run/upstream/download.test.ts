@@ -53,6 +53,13 @@ test("stores no file that is absent or has another hash, and does not report tha
   expect(readdirSync(root)).toEqual([]);
 });
 
+test("does not report a missing commit as a lack of network access", async () => {
+  const source = { ...createSource(), commit: "1".repeat(40) };
+  const download = downloadFiles(source, [PATH], createDirectory().root);
+  await expect(download).rejects.toThrow(`cannot download ${PATH} from ${source.url}: fatal`);
+  await expect(download).rejects.not.toThrow(UnreachableError);
+});
+
 test("names the file and the repository if the repository cannot be reached", async () => {
   const { root } = createDirectory();
   const url = pathToFileURL(join(root, "absent")).href;

@@ -28,7 +28,7 @@ export function checkFiles({ files }: Source, directory: string): ReadonlyMap<st
  * Downloads files of a repository's pinned commit into a directory, without its history or its other files. They are read
  * from Git's objects instead of a checkout, so that no filter, hook or line ending conversion applies.
  *
- * @throws UnreachableError if a Git command fails; Error if a file is not in the commit, or has another hash.
+ * @throws UnreachableError if the repository does not respond; Error if it lacks the commit or a file, or a hash differs.
  */
 export async function downloadFiles(
   { url, commit, files }: Source,
@@ -38,14 +38,18 @@ export async function downloadFiles(
 ): Promise<void> {
   mkdirSync(directory, { recursive: true });
   using scratch = mkdtempDisposableSync(join(directory, ".download-"));
+  let isReachable = false;
   const git = (path: string | undefined, ...args: string[]) =>
     runGit(scratch.path, args, signal).catch((cause: unknown) => {
       signal?.throwIfAborted();
       const reason = cause instanceof Error ? cause.message : String(cause);
-      throw new UnreachableError(`cannot download ${path} from ${url}: ${reason}`, { cause });
+      const message = `cannot download ${path} from ${url}: ${reason}`;
+      throw isReachable ? new Error(message, { cause }) : new UnreachableError(message, { cause });
     });
   await git(paths[0], "init", "--quiet", "--bare");
   await git(paths[0], "remote", "add", "origin", url);
+  await git(paths[0], "ls-remote", "origin", "HEAD");
+  isReachable = true;
   await git(paths[0], "fetch", "--quiet", "--no-tags", "--depth=1", "--filter=blob:none", "origin", commit);
 
   for (const path of paths) {

@@ -10,7 +10,7 @@ import { checkFiles, downloadFiles, UnreachableError } from "./download.ts";
 
 export interface UpstreamProblem {
   readonly reason: string;
-  /** Whether a download failed, as it does on a machine without network access. */
+  /** Whether a repository did not respond, as on a machine without network access. */
   readonly isUnreachable: boolean;
 }
 
