@@ -3,7 +3,7 @@
  * break programs that use them, and a tag in the sources would flag every use in our own packages.
  */
 
-const DOC_COMMENT = /\/\*\*[\s\S]*?\*\//g;
+export const DOC_COMMENT = /\/\*\*[\s\S]*?\*\//g;
 
 /** Matches the tag at the start of a comment or a line, but not a mention of it in a sentence. */
 const INTERNAL_TAG = /^(\/\*\*| *\*) @internal\b/m;

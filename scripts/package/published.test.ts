@@ -76,3 +76,13 @@ test("enclaves are published unchanged because they are measured", () => {
     expect(files.get(path)).toBe(build.verbatim.get("ledger/enclave/main.js"));
   }
 });
+
+test("a declaration needs the types of Node.js if it uses Buffer, but not if a comment mentions it", () => {
+  const modules = new Map([
+    ["ledger/uses.d.ts", "export type Bytes = Buffer;\n"],
+    ["ledger/mentions.d.ts", "/** Accepts a `Buffer`. */\nexport type Bytes = Uint8Array;\n"],
+  ]);
+  const files = scopedPackageFiles({ ...build, modules }, ledger);
+  expect(files.get("uses.d.ts")).toContain('<reference types="node" />');
+  expect(files.get("mentions.d.ts")).not.toContain("<reference");
+});

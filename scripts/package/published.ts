@@ -5,6 +5,7 @@ import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import type { Build } from "./build.ts";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
+import { DOC_COMMENT } from "./internal-members.ts";
 import { withLateBuiltins } from "./node-version.ts";
 import { entriesOf, isInternalEntry, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
@@ -131,7 +132,7 @@ function published(path: string, text: string, relink: Relink): string {
 }
 
 function publishedDeclaration(text: string): string {
-  const needsNode = GLOBALS_OF_NODE.test(text) || listImports(text).some(isBuiltin);
+  const needsNode = GLOBALS_OF_NODE.test(text.replace(DOC_COMMENT, "")) || listImports(text).some(isBuiltin);
   const types = `${DISPOSABLE_TYPES.test(text) ? DISPOSABLE_LIBRARY : ""}${needsNode ? NODE_TYPES : ""}`;
   const lmdb = (names: string): string =>
     `import type {${names.replaceAll("type ", "")}} from "lmdb" with { "resolution-mode": "require" };`;
