@@ -9,18 +9,40 @@ declare const router: typeof import("../../apps/ui/src/route.ts");
 
 const ROUTER = fileURLToPath(new URL("../../apps/ui/src/route.ts", import.meta.url));
 
-test("a page with an overlay is replaced even if another navigation starts at the same time", async ({
-  skip,
-}) => {
-  const executablePath = findChromium() ?? skip("no Chromium found (set CHROMIUM_PATH)");
+const executablePath = findChromium();
+const NO_CHROMIUM = "no Chromium found (set CHROMIUM_PATH)";
+
+/** Opens a page that has only the router, at `/review`. */
+async function openReview(browser: Awaited<ReturnType<typeof launchChromium>>) {
   const { output } = await build({ input: ROUTER, write: false, output: { format: "iife", name: "router" } });
-  await using browser = await launchChromium(executablePath);
   const page = await browser.newPage();
   page.setDefaultTimeout(0);
   await page.route("**", (request) =>
     request.fulfill({ contentType: "text/html", body: `<script>${output[0].code}</script>` }),
   );
   await page.goto("http://localhost/#/review");
+  return { page, readPaths: () => page.evaluate(() => [location.hash, router.route.value.path]) };
+}
+
+test("a redirect does not replace a page that the user is opening", async ({ skip }) => {
+  await using browser = await launchChromium(executablePath ?? skip(NO_CHROMIUM));
+  const { page, readPaths } = await openReview(browser);
+  await page.evaluate(() => {
+    location.assign("#/people");
+    router.redirect("/pay");
+  });
+  expect((await readPaths())[0]).toBe("#/people");
+  await expect.poll(readPaths).toEqual(["#/people", "/people"]);
+
+  await page.evaluate(() => router.redirect("/pay"));
+  await expect.poll(readPaths).toEqual(["#/pay", "/pay"]);
+});
+
+test("a page with an overlay is replaced even if another navigation starts at the same time", async ({
+  skip,
+}) => {
+  await using browser = await launchChromium(executablePath ?? skip(NO_CHROMIUM));
+  const { page, readPaths } = await openReview(browser);
 
   await page.evaluate(async () => {
     const onClosed = router.closeOnBack(() => {});
@@ -34,6 +56,5 @@ test("a page with an overlay is replaced even if another navigation starts at th
     onClosed();
   });
 
-  const readPaths = () => page.evaluate(() => [location.hash, router.route.value.path]);
   await expect.poll(readPaths).toEqual(["#/status", "/status"]);
 });

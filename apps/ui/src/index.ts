@@ -39,5 +39,14 @@ export * from "./format.ts";
 export { chooseLanguage, defineMessages, LANGUAGE_NAMES, type Language, language } from "./i18n.ts";
 export type { IconName } from "./icon-paths.ts";
 export type { UiMessages } from "./messages.ts";
-export { closeOnBack, currentVisit, eraseRoute, go, type Route, route, wentBackTo } from "./route.ts";
+export {
+  closeOnBack,
+  currentVisit,
+  eraseRoute,
+  go,
+  type Route,
+  redirect,
+  route,
+  wentBackTo,
+} from "./route.ts";
 export * from "./theme.ts";

@@ -66,6 +66,11 @@ export function go(path: string, { replace = false }: { readonly replace?: boole
   }
 }
 
+/** Replaces a page that has nothing to show, unless the user is already leaving it: the new page would be replaced instead. */
+export function redirect(path: string): void {
+  if (isSettled()) go(path, { replace: true });
+}
+
 /**
  * Replaces the current route with `path`, and drops the history entries after it. Resolves once neither Back, Forward
  * nor a reload can return to the current visit.

@@ -1,4 +1,13 @@
-import { closeOnBack, currentVisit, eraseRoute, go, route, Waiting, wentBackTo } from "@mobilecoin-ts/ui";
+import {
+  closeOnBack,
+  currentVisit,
+  eraseRoute,
+  go,
+  redirect,
+  route,
+  Waiting,
+  wentBackTo,
+} from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
 import { codesIn } from "../codes/codes-in.ts";
 import { claimPath } from "../codes/gift-link.ts";
@@ -79,7 +88,7 @@ function ToStart() {
     const paymentId = current.query.get("payment") ?? readConfirmed(currentVisit.peek().id);
     const returnUrl = readReturnUrl(current);
     if (paymentId !== undefined) openStatus(paymentId, returnUrl);
-    else go(formatStep("/pay", readLinkedRequest(current), returnUrl), { replace: true });
+    else redirect(formatStep("/pay", readLinkedRequest(current), returnUrl));
   }, [current]);
   return null;
 }
