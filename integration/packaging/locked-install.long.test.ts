@@ -167,9 +167,8 @@ test.runIf(process.platform === "linux")(
     await installWith(old.directory, OLD);
     await using devnet = startShell("exec mobilecoin devnet --nodes 1 --no-fog --no-prompt", options);
     await devnet.says(/Running/);
-    await shell(
-      `mobilecoin fog init --network local --url insecure-fog://localhost:${port} --admin 127.0.0.1:${admin}`,
-    );
+    const init = `mobilecoin fog init --network local --url insecure-fog://localhost:${port} --admin 127.0.0.1:${admin}`;
+    await shell(init);
     await using oldHost = startShell("exec mobilecoin fog run", options);
     await oldHost.says(/Fog is ready/);
 
@@ -183,6 +182,8 @@ test.runIf(process.platform === "linux")(
 
     oldHost.kill("SIGTERM");
     await oldHost.ended;
+    // The ingest enclave has changed since 0.8, and a trial cannot change its enclave.
+    await shell(`mv fog old-trial; ${init}`);
     await using host = startShell("exec mobilecoin fog run", options);
     await host.says(/Fog is ready/);
     await installWith(root, OLD);

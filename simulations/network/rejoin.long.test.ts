@@ -14,7 +14,8 @@ import { type RunningNode, startNetwork } from "./start-network.ts";
 
 /** The most payments that a node proposes for one block. */
 const FULL_BLOCK = 1_000;
-const BURST = FULL_BLOCK + 50;
+/** The slot that is open during the burst takes any number of its payments. If its block is not full, the next one is. */
+const BURST = 2 * FULL_BLOCK;
 
 function openLedger({ ledgerFile }: RunningNode): LedgerStore {
   return LedgerStore.open(dirname(ledgerFile), { readOnly: true });
