@@ -71,7 +71,8 @@ export function* validators(site: Installation): Checks {
   yield [
     "deleting a pod applies its pending change",
     async () => {
-      await expectRestarts(site, ["node1"], () => site.kubectl("delete pod node1-0"));
+      // The pod is replaced immediately under the same name, so kubectl may miss the deletion that it would wait for.
+      await expectRestarts(site, ["node1"], () => site.kubectl("delete pod node1-0 --wait=false"));
       equal(await readImage("node1"), `${OLD}-2`);
     },
   ];
