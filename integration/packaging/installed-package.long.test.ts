@@ -139,25 +139,22 @@ describe("the client package", () => {
     expect(await typeCheck(directory, "both.ts")).toBe("");
   });
 
-  // The amount of code stands in for CPU time, which depends on the machine. `openChat` is synchronous, so an entry point that
-  // exports it cannot load it on demand. Its chunk has its own limit.
+  // The amount of code stands in for CPU time, which depends on the machine.
   test.each([
-    ["", 650_000],
+    ["", 670_000],
     ["/service", 55_000],
-    ["/react-native", 130_000],
+    ["/react-native", 245_000],
   ])("loads little code when Node.js imports client%s", async (entry, limit) => {
-    const script = `const lengths = { chat: 0, other: 0 };
+    const script = `let length = 0;
       require("node:module").registerHooks({ load(url, context, next) {
         const loaded = next(url, context);
-        lengths[url.includes("/open-chat-") ? "chat" : "other"] += loaded.source?.length ?? 0;
+        length += loaded.source?.length ?? 0;
         return loaded;
       } });
-      import("${CLIENT}${entry}").then(() => process.stdout.write(lengths.chat + " " + lengths.other));`;
-    const { stdout } = await run(process.execPath, ["-e", script], { cwd: app });
-    const [chat, other] = stdout.split(" ").map(Number);
-    expect(other).toBeGreaterThan(0);
-    expect(other).toBeLessThan(limit);
-    expect(chat).toBeLessThan(entry === "/service" ? 1 : 120_000);
+      import("${CLIENT}${entry}").then(() => process.stdout.write(String(length)));`;
+    const length = Number((await run(process.execPath, ["-e", script], { cwd: app })).stdout);
+    expect(length).toBeGreaterThan(0);
+    expect(length).toBeLessThan(limit);
   });
 
   test("lets a bundler omit the wallet from a page that only parses amounts", async () => {
