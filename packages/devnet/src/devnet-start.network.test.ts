@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { stopDevnet } from "./control/command-devnet.ts";
 import { Devnet } from "./devnet.ts";
-import { portOf, settledUrls } from "./fog/service-urls.ts";
+import { DEFAULT_PORTS, portOf, type ServiceUrls, settledUrls } from "./fog/service-urls.ts";
 import { findBasePort, listPorts, moveToBasePort } from "./plan/base-port.ts";
 import { DEVNET_BLOCK_VERSION } from "./plan/choose-plan.ts";
 import type * as networkPlan from "./plan/network-plan.ts";
@@ -112,6 +112,27 @@ test("a port that is in use on ::1 is not free", async ({ skip }) => {
   const [port = 0] = await freePorts(1);
   await using _ = await listen(port, "::1").catch(() => skip("no IPv6 loopback"));
   expect(await isFree(port)).toBe(false);
+});
+
+describe("each service gets its own port", () => {
+  const wanted = { basePort: undefined, anyPorts: true, walletService: true, webApps: false };
+  const countPorts = (urls: ServiceUrls) =>
+    new Set(Object.values(urls).flatMap((url) => (url === undefined ? [] : [portOf(url)]))).size;
+  const SERVICE_COUNT = Object.keys(DEFAULT_PORTS).length;
+
+  test("if a random port is drawn again", async () => {
+    const first = Math.random();
+    using random = vi.spyOn(Math, "random");
+    for (let i = 0; i < SERVICE_COUNT; i++) random.mockReturnValueOnce(first);
+    expect(countPorts(await settledUrls(undefined, wanted))).toBe(SERVICE_COUNT);
+  });
+
+  test("if the saved plan assigns a port twice, and Fog addresses stay the same", async () => {
+    const saved = await settledUrls(undefined, wanted);
+    const urls = await settledUrls({ ...saved, app: saved.fogReport, fogView: saved.fogLedger }, wanted);
+    expect(countPorts(urls)).toBe(SERVICE_COUNT);
+    expect(urls.fogReport).toBe(saved.fogReport);
+  });
 });
 
 test("a base port moves every port, unless one is unusable or Fog addresses would change", async () => {

@@ -8,12 +8,12 @@ import { createServer, type Server } from "node:net";
 const FIRST = 10_081;
 const COUNT = 22_000;
 
-/** Returns `count` distinct free ports. Each port is kept open until all of them have been found. */
-export async function freePorts(count: number): Promise<number[]> {
+/** Returns `count` distinct free ports that are not `excluded`. Each port is kept open until all of them have been found. */
+export async function freePorts(count: number, excluded?: ReadonlySet<number>): Promise<number[]> {
   const held = new Map<number, Server>();
   while (held.size < count) {
     const port = FIRST + Math.floor(Math.random() * COUNT);
-    const server = held.has(port) ? undefined : await listen(port);
+    const server = held.has(port) || excluded?.has(port) ? undefined : await listen(port);
     if (server !== undefined) held.set(port, server);
   }
   await Promise.all([...held.values()].map(close));

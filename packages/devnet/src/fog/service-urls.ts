@@ -89,13 +89,15 @@ export interface WantedServices {
 }
 
 /**
- * Returns the service URLs that the network used before, or the defaults. If a service's port is in use, the service
- * moves to a free port.
+ * Returns the service URLs that the network used before, or the defaults. If a service's port is in use, or assigned to
+ * another service, the service moves to a free port.
  */
 export async function settledUrls(
   before: ServiceUrls | undefined,
   { basePort, anyPorts, walletService = before?.walletService !== undefined, webApps }: WantedServices,
 ): Promise<ServiceUrls> {
+  // No service is listening yet, so a probe cannot detect these ports.
+  const assigned = new Set<number>();
   const settled = async (name: keyof OwnPorts): Promise<string> => {
     const previousUrl = before?.[name];
     const usualPort = previousUrl === undefined ? DEFAULT_PORTS[name] : portOf(previousUrl);
@@ -104,13 +106,16 @@ export async function settledUrls(
     const preferredPort =
       basePort === undefined || isPinned ? usualPort : basePort + SERVICE_PORT_OFFSETS[name];
     const hasPreference = previousUrl !== undefined || basePort !== undefined || !anyPorts;
-    const isWanted = hasPreference && (await isFree(preferredPort));
-    const [port] = isWanted ? [preferredPort] : await freePorts(1);
+    const isWanted = hasPreference && !assigned.has(preferredPort) && (await isFree(preferredPort));
+    const [port = 0] = isWanted ? [preferredPort] : await freePorts(1, assigned);
+    assigned.add(port);
     return `http://localhost:${port}`;
   };
+  // The report server comes first, so that no other service can displace it.
+  const fogReport = await settled("fogReport");
   const app = await settled("app");
   return {
-    fogReport: await settled("fogReport"),
+    fogReport,
     fogView: await settled("fogView"),
     fogLedger: await settled("fogLedger"),
     fogCombined: await settled("fogCombined"),
