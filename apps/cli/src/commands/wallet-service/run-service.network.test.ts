@@ -201,13 +201,15 @@ describe("--ledger-only", () => {
   });
 });
 
-test("mobilecoind's default ports may be in use, unless they are specified", async ({ skip }) => {
+test("mobilecoind's default ports may be in use, unless they are specified", async () => {
   await using held = new AsyncDisposableStack();
-  for (const port of [4444, 4445]) {
+  const hold = async (port: number) => {
     const server = createServer().listen(port, "127.0.0.1");
-    await once(server, "listening").catch(() => skip(`another process has port ${port}`));
+    await once(server, "listening");
     held.use(server);
-  }
+  };
+  // Another test's service soon releases these ports. If a process keeps one, it is in use as this test requires.
+  await Promise.allSettled([4444, 4445].map((port) => vi.waitFor(() => hold(port), 120_000)));
   await createStore("green cup");
   {
     await using service = await startWith("--wallet-db", wallet);
