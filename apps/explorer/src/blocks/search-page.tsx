@@ -1,6 +1,6 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
-import { Empty, go, Icon, LinkButton, List, number, Row, Waiting } from "@mobilecoin-ts/ui";
+import { Empty, Icon, LinkButton, List, number, Row, redirect, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
 import { Answered } from "../components/answered.tsx";
 import { fieldAddress } from "../components/field-place.ts";
@@ -70,7 +70,7 @@ function Results({ query, kind }: { readonly query: string } & Pick<SearchPagePr
 }
 
 function Redirect({ to }: { readonly to: string }) {
-  useEffect(() => go(to, { replace: true }), [to]);
+  useEffect(() => redirect(to), [to]);
   return <Waiting />;
 }
 

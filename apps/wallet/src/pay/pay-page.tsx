@@ -23,6 +23,7 @@ import { addReturnUrl, readReturnUrl } from "../codes/return-url.ts";
 import { BURN, type Payee } from "../recipients/payee.ts";
 import { canReachFog } from "../recipients/reachable-fog.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { statusPath } from "../session/payments/status-path.ts";
 import { openStatus, useSpender, useSpendReview } from "../spend/use-spend-review.ts";
 import { useBalanceCheck } from "./amount/balance-check.ts";
 import { AmountPage } from "./amount-page.tsx";
@@ -87,7 +88,7 @@ function ToStart() {
   useEffect(() => {
     const paymentId = current.query.get("payment") ?? readConfirmed(currentVisit.peek().id);
     const returnUrl = readReturnUrl(current);
-    if (paymentId !== undefined) openStatus(paymentId, returnUrl);
+    if (paymentId !== undefined) redirect(addReturnUrl(statusPath(paymentId), returnUrl));
     else redirect(formatStep("/pay", readLinkedRequest(current), returnUrl));
   }, [current]);
   return null;

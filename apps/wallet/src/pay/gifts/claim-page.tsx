@@ -1,5 +1,5 @@
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
-import { Button, Field, go, LinkButton, Notice, Page, route, Waiting } from "@mobilecoin-ts/ui";
+import { Button, Field, LinkButton, Notice, Page, redirect, route, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { claimPath } from "../../codes/gift-link.ts";
 import { messages as transferMessages } from "../../errors/transfers/messages.ts";
@@ -31,7 +31,7 @@ export function EnterGift() {
     understand(text, wallet, []).then(
       (content) => {
         if (!isCurrent) return;
-        if (content.kind === "gift") go(claimPath(content.code), { replace: true });
+        if (content.kind === "gift") redirect(claimPath(content.code));
         else setWrong(content.kind !== "nothing");
       },
       // The worker stops responding only when the wallet is locked.

@@ -1,4 +1,4 @@
-import { go, Money, Notice, Page, Waiting } from "@mobilecoin-ts/ui";
+import { Money, Notice, Page, redirect, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { messages as transferMessages } from "../../errors/transfers/messages.ts";
@@ -29,7 +29,7 @@ export function FundingPage({
     if (payment === undefined) return;
     let isCurrent = true;
     list.numberOf(payment).then(
-      (number) => isCurrent && number !== undefined && go(`/gifts/${number}`, { replace: true }),
+      (number) => isCurrent && number !== undefined && redirect(`/gifts/${number}`),
       (error: unknown) => isCurrent && setFailure(failureReasonOf(error)),
     );
     return () => {

@@ -4,12 +4,12 @@ import {
   Button,
   Facts,
   Field,
-  go,
   LinkButton,
   language,
   Money,
   Notice,
   Page,
+  redirect,
   route,
   Waiting,
 } from "@mobilecoin-ts/ui";
@@ -49,7 +49,7 @@ export function EnterOffer() {
       const path = bytes && (await offerPath(bytes));
       if (!isCurrent) return;
       if (path === undefined) setWrong(text.trim() !== "");
-      else go(path, { replace: true });
+      else redirect(path);
     });
     return () => {
       isCurrent = false;
