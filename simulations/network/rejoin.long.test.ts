@@ -14,8 +14,10 @@ import { type RunningNode, startNetwork } from "./start-network.ts";
 
 /** The most payments that a node proposes for one block. */
 const FULL_BLOCK = 1_000;
-/** The slot that is open during the burst takes any number of its payments. If its block is not full, the next one is. */
-const BURST = 2 * FULL_BLOCK;
+/** A node that is behind holds one full block of broadcast transactions. With many more, it would need an archive. */
+const BURST = FULL_BLOCK + 50;
+/** The slot that is open during the burst takes any number of its payments. Only this failure of the setup is retried. */
+const NO_FULL_BLOCK = "The burst did not fill a block";
 
 function openLedger({ ledgerFile }: RunningNode): LedgerStore {
   return LedgerStore.open(dirname(ledgerFile), { readOnly: true });
@@ -39,7 +41,7 @@ function countPayments(store: LedgerStore): number[] {
 
 test.skipIf(process.platform !== "linux")(
   "a returning node replays a full block that no archive or peer has, and then casts a deciding vote",
-  { timeout: 900_000 },
+  { timeout: 900_000, retry: { count: 2, condition: new RegExp(NO_FULL_BLOCK) } },
   async () => {
     using home = temporaryDirectory(join(tmpdir(), "rejoin-"));
     const ledger = join(home.path, "ledger");
@@ -77,7 +79,7 @@ test.skipIf(process.platform !== "linux")(
     process.kill(second.pid, "SIGCONT");
     await waitForPayments(store);
     await appendBlocks(4);
-    expect(Math.max(...countPayments(store))).toBeGreaterThanOrEqual(FULL_BLOCK);
+    expect(Math.max(...countPayments(store)), NO_FULL_BLOCK).toBeGreaterThanOrEqual(FULL_BLOCK);
     expect(returned.blockCount()).toBe(1n);
 
     cpSync(join(home.path, "unpublished"), archive, { recursive: true });
