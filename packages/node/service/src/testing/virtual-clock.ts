@@ -49,7 +49,7 @@ export class VirtualClock implements SteadyClock {
       for (;;) {
         await clock.paused();
         await idle();
-        clock.#skipPause();
+        clock.skipPause();
       }
     })();
     return clock;
@@ -101,7 +101,7 @@ export class VirtualClock implements SteadyClock {
   }
 
   /** Advances to the next timer, if there is one, and returns the skipped time. */
-  #skipPause(): number {
+  skipPause(): number {
     const start = this.#now;
     this.#advanceTo(Math.max(start, this.#timers[0]?.at ?? start));
     return this.#now - start;
@@ -113,7 +113,7 @@ export class VirtualClock implements SteadyClock {
     const settle = () => true;
     const done = work.then(settle, settle);
     while (!(await Promise.race([done, this.paused().then(() => false)])))
-      if (this.#timers.length > 0) skipped.push(this.#skipPause());
+      if (this.#timers.length > 0) skipped.push(this.skipPause());
     return skipped;
   }
 

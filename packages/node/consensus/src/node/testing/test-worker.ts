@@ -18,6 +18,7 @@ import { TEST_RULES } from "./test-mints.ts";
 import { reliesOn, testNode } from "./test-nodes.ts";
 import { TestStore } from "./test-store.ts";
 import { findAllWellFormed } from "./tx-context.ts";
+import { until } from "./until.ts";
 
 /** The size reported for every test message, in bytes. */
 const LENGTH = 300;
@@ -128,6 +129,18 @@ export class TestWorker implements AsyncDisposable {
   /** Waits until the worker is idle. Its requests to other components may still be pending. */
   async idle(): Promise<void> {
     await this.clock.paused();
+  }
+
+  /** Advances the clock until the expectations pass. It skips one pause per check, so it misses no state between them. */
+  advanceUntil(expectations: () => void): Promise<void> {
+    return until(() => {
+      try {
+        expectations();
+      } catch (error) {
+        this.clock.skipPause();
+        throw error;
+      }
+    });
   }
 
   /** Returns whether a message was relayed, which the worker does for every message that it processes. */

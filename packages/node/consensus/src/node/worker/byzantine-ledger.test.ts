@@ -46,7 +46,7 @@ describe("messages", () => {
     await taken(present);
     expect(node.hasTaken(early)).toBe(false);
     node.ledger.store.appendBlock(chain[4]!);
-    await node.clock.skipPauses(taken(early));
+    await node.advanceUntil(() => expect(node.hasTaken(early)).toBe(true));
   });
 
   test("are accepted up to a per-issuer size limit, and again once the worker has processed them", async () => {
@@ -119,7 +119,7 @@ describe("an externalized value", () => {
     const next = vote(2);
     node.receive(decided);
     node.receive(next);
-    await node.clock.skipPauses(taken(next));
+    await node.advanceUntil(() => expect(node.hasTaken(next)).toBe(true));
     expect(node.onBlock.mock.calls).toEqual([[chain[1]!.block]]);
     expect(node.worker.isServing).toBe(true);
     expect(node.onFatal).not.toHaveBeenCalled();
@@ -143,7 +143,7 @@ describe("a node with an empty quorum set", () => {
     node.worker.submit([value]);
     await until(() => expect(node.worker.pendingValues).toBe(1));
     expect(node.onBlock).not.toHaveBeenCalled();
-    await node.clock.skipPauses(until(() => expect(node.onBlock).toHaveBeenCalled()));
+    await node.advanceUntil(() => expect(node.onBlock).toHaveBeenCalled());
   });
 });
 
@@ -165,7 +165,7 @@ test("a node that falls behind waits ten seconds, catches up, and rejoins consen
   node.receive(statement(b, 6n, externalize, idOf(5)));
   node.receive(next);
   const referencedSlot = () => node.worker.highestIssuedMessage?.message.slotIndex;
-  await node.clock.skipPauses(until(() => expect(referencedSlot()).toBe(7n)));
+  await node.advanceUntil(() => expect(referencedSlot()).toBe(7n));
 
   const [first, second, third] = attempts as [number, number, number];
   expect(first).toBeGreaterThan(10_000);
@@ -188,7 +188,7 @@ test("a node that cannot confirm its quorum set's decision fetches the block, ev
   const start = node.clock.now();
   // Node `b` relies on node `c`, whose statements never arrive.
   node.receive(statement(b, 4n, externalize, idOf(3), reliesOn(testNode("c"))));
-  await node.clock.skipPauses(until(() => expect(node.ledger.store.blockCount()).toBe(5n)));
+  await node.advanceUntil(() => expect(node.ledger.store.blockCount()).toBe(5n));
 
   expect(node.catchUp).toHaveBeenCalledOnce();
   expect(node.clock.now() - start).toBeGreaterThan(10_000);
@@ -199,7 +199,7 @@ test("a node that hears the network only under an unknown key does not serve", a
   const stranger = { ...testNode("B"), responderId: b.responderId };
   const { message } = nomination(stranger, 8n);
   node.signerCheck.hear(b.responderId, message);
-  await node.clock.skipPauses(until(() => expect(node.worker.isServing).toBe(false)));
+  await node.advanceUntil(() => expect(node.worker.isServing).toBe(false));
   expect(node.worker.status).toMatchObject({ behind: false, serving: false });
   expect(node.catchUp).not.toHaveBeenCalled();
 });
@@ -207,11 +207,11 @@ test("a node that hears the network only under an unknown key does not serve", a
 describe("a node that appends no block for 30 seconds", () => {
   async function expectStallUntilNextBlock(): Promise<void> {
     const start = node.clock.now();
-    await node.clock.skipPauses(until(() => expect(node.worker.isServing).toBe(false)));
+    await node.advanceUntil(() => expect(node.worker.isServing).toBe(false));
     expect(node.clock.now() - start).toBeGreaterThanOrEqual(30_000);
     expect(node.worker).toMatchObject({ isBehind: false, acceptsTransactions: true });
     node.ledger.store.appendBlock(chain[4]!);
-    await node.clock.skipPauses(until(() => expect(node.worker.isServing).toBe(true)));
+    await node.advanceUntil(() => expect(node.worker.isServing).toBe(true));
   }
 
   test("does not serve if values are pending", async () => {

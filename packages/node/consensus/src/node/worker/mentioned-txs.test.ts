@@ -8,7 +8,6 @@ import { nomination, statement, testNode } from "../testing/test-nodes.ts";
 import { sampleChain } from "../testing/test-store.ts";
 import { TestWorker } from "../testing/test-worker.ts";
 import { txContext } from "../testing/tx-context.ts";
-import { until } from "../testing/until.ts";
 
 const chain = sampleChain(3);
 
@@ -18,7 +17,6 @@ const vote = (...values: readonly ConsensusValue[]) =>
 const txValue = (number: number): ConsensusValue => ({ kind: "txHash", hash: txContext(number).txHash });
 
 let node: TestWorker;
-const taken = (message: ConsensusMessage) => until(() => expect(node.hasTaken(message)).toBe(true));
 
 const message = vote(txValue(1), txValue(2));
 const unknown = (...numbers: readonly number[]) =>
@@ -28,8 +26,9 @@ const giving =
   async (_from, _hashes, _signal, onTxs) =>
     onTxs(contexts);
 const queriedPeers = () => node.fetchTxs.mock.calls.map(([address]) => address[0]).join("");
-/** Advances the clock until the expectations pass. Transactions are requested only after a wait for their broadcast. */
-const inTime = (condition: Promise<void>) => node.clock.skipPauses(condition);
+/** Transactions are requested only after a wait for their broadcast. */
+const taken = (message: ConsensusMessage) =>
+  node.advanceUntil(() => expect(node.hasTaken(message)).toBe(true));
 
 beforeEach(() => {
   node = new TestWorker(chain.slice(0, 1));
@@ -42,7 +41,7 @@ describe("transactions that a message mentions", () => {
     node.receive(message);
     await node.idle();
     await Promise.all([1, 2].map((number) => node.txManager.insert(txContext(number))));
-    await inTime(taken(message));
+    await taken(message);
     expect(queriedPeers()).toBe("");
   });
 
@@ -57,7 +56,7 @@ describe("transactions that a message mentions", () => {
     await expect(fill()).rejects.toMatchObject({ code: "OverCapacity" });
     node.fetchTxs.mockImplementation(giving(txContext(1), txContext(2)));
     node.receive(message);
-    await inTime(taken(message));
+    await taken(message);
     expect([1, 2].map((number) => node.txManager.has(txContext(number).txHash))).toEqual([true, true]);
   });
 
@@ -73,7 +72,7 @@ describe("transactions that a message mentions", () => {
     node.clock.advance(60_000);
     await node.idle();
     reading.resolve();
-    await inTime(taken(message));
+    await taken(message);
     expect(queriedPeers()).toBe("");
   });
 
@@ -93,7 +92,7 @@ describe("transactions that a message mentions", () => {
     await node.txManager.insert(txContext(1));
     node.fetchTxs.mockImplementationOnce(giving(txContext(2)));
     node.receive(message, "c");
-    await inTime(taken(message));
+    await taken(message);
     expect(node.fetchTxs.mock.calls.map(([from, hashes]) => [from, hashes])).toEqual([
       ["c.test:8443", [txContext(2).txHash]],
     ]);
@@ -117,14 +116,14 @@ describe("transactions that a message mentions", () => {
     });
     node.receive(messages[0]!, "b");
     node.receive(messages[1]!, "c");
-    for (const one of messages) await inTime(taken(one));
+    for (const one of messages) await taken(one);
     expect(node.fetchTxs.mock.calls.map(([, hashes]) => hashes.length)).toEqual([2]);
   });
 
   test("are requested for another message if the first peer does not respond", async () => {
     node.receive(message, "b");
     node.receive(vote(txValue(2)), "c");
-    await inTime(until(() => expect(queriedPeers()).toBe("bc")));
+    await node.advanceUntil(() => expect(queriedPeers()).toBe("bc"));
   });
 
   test("are used even if the peer returned only some of them", async () => {
@@ -135,25 +134,25 @@ describe("transactions that a message mentions", () => {
     node.receive(message, "b");
     node.receiveAgain(message, "c");
     node.fetchTxs.mockImplementationOnce(giving(txContext(2)));
-    await inTime(taken(message));
+    await taken(message);
     expect(node.fetchTxs.mock.calls.map(([, hashes]) => hashes.length)).toEqual([2, 1]);
   });
 
   test("can arrive from another source while the queried peer is unresponsive", async () => {
     node.receive(message);
-    await inTime(until(() => expect(queriedPeers()).toBe("b")));
+    await node.advanceUntil(() => expect(queriedPeers()).toBe("b"));
     await Promise.all([1, 2].map((number) => node.txManager.insert(txContext(number))));
     node.worker.submit([txValue(1)]);
-    await inTime(taken(message));
+    await taken(message);
   });
 
   test("are no longer fetched once the slot is over", async () => {
     node.receive(message);
-    await inTime(until(() => expect(queriedPeers()).toBe("b")));
+    await node.advanceUntil(() => expect(queriedPeers()).toBe("b"));
     const signal = node.fetchTxs.mock.calls[0]![2];
     expect(signal.aborted).toBe(false);
     for (const block of chain.slice(1, 3)) node.ledger.store.appendBlock(block);
-    await inTime(until(() => expect(signal.aborted).toBe(true)));
+    await node.advanceUntil(() => expect(signal.aborted).toBe(true));
     expect(node.hasTaken(message)).toBe(false);
   });
 
@@ -162,14 +161,14 @@ describe("transactions that a message mentions", () => {
     node.fetchTxs.mockImplementationOnce(giving(txContext(1), txContext(2)));
     node.receive(message, "b");
     for (const from of ["c", "d", "e"]) node.receiveAgain(message, from);
-    await inTime(taken(message));
+    await taken(message);
     expect(queriedPeers()).toBe("bcd");
   });
 
   test("are requested from a later deliverer if no peer had them, but not immediately from a peer that lacked them", async () => {
     node.fetchTxs.mockRejectedValueOnce(unknown(2));
     node.receive(message, "b");
-    // On a busy machine, `inTime` could skip past the time after which the peer is asked again.
+    // Skipping a whole pause could pass the time after which the peer is asked again.
     const step = async () => {
       node.clock.advance(10);
       await endOfTurn();
@@ -183,7 +182,7 @@ describe("transactions that a message mentions", () => {
       await step();
     }
     expect(queriedPeers()).toBe("bc");
-    await inTime(taken(message));
+    await taken(message);
     expect(node.hasTaken(other)).toBe(false);
   });
 });

@@ -55,9 +55,8 @@ function begin(options: TestWorkerOptions = {}, quorumSet = reliesOn(b)): void {
   node.worker.start();
 }
 
-const inTime = (expectations: () => void) => node.clock.skipPauses(until(expectations));
 const reaches = (index: number) =>
-  inTime(() => expect(node.ledger.store.latestBlock()).toEqual(chain[index]!.block));
+  node.advanceUntil(() => expect(node.ledger.store.latestBlock()).toEqual(chain[index]!.block));
 const listVotedSlots = () => [
   ...new Set(
     node.broadcast.mock.calls.flatMap(([{ message }, from]) =>
@@ -68,14 +67,14 @@ const listVotedSlots = () => [
 
 async function waitSeconds(seconds: number): Promise<void> {
   const end = node.clock.now() + 1000 * seconds;
-  await inTime(() => expect(node.clock.now()).toBeGreaterThan(end));
+  await node.advanceUntil(() => expect(node.clock.now()).toBeGreaterThan(end));
 }
 
 beforeAll(async () => {
   begin();
   for (let slot = 1; slot <= LAST; slot++) {
     node.receive(externalize(slot));
-    await inTime(() => expect(node.onBlock).toHaveBeenCalledTimes(slot));
+    await node.advanceUntil(() => expect(node.onBlock).toHaveBeenCalledTimes(slot));
     chain.push(node.ledger.store.blockData(BigInt(slot)));
   }
   await node[Symbol.asyncDispose]();
@@ -95,7 +94,7 @@ describe("a node that is behind", () => {
     forgotten = [3, 4, 5];
     node.onBlock.mockImplementation(() => expect(node.worker.acceptsTransactions).toBe(false));
     await reaches(LAST);
-    await inTime(() => expect([node.worker.isServing, node.hasTaken(live)]).toEqual([true, true]));
+    await node.advanceUntil(() => expect([node.worker.isServing, node.hasTaken(live)]).toEqual([true, true]));
     expect(listVotedSlots()).toEqual([3, 4, 5]);
     expect(node.votes.read().map(({ slotIndex }) => slotIndex)).toEqual([4n, 5n]);
     expect(node.onBlock.mock.calls.map(([{ index }]) => Number(index))).toEqual([1, 2, 3, 4, 5]);
@@ -141,9 +140,9 @@ describe("a node that is behind", () => {
       throw signal?.reason;
     });
     node.receive(externalize(2));
-    await inTime(() => expect(node.catchUp).toHaveBeenCalled());
+    await node.advanceUntil(() => expect(node.catchUp).toHaveBeenCalled());
     node.receive(externalize(1));
-    await inTime(() => expect(node.catchUp.mock.calls[0]?.[1]?.aborted).toBe(true));
+    await node.advanceUntil(() => expect(node.catchUp.mock.calls[0]?.[1]?.aborted).toBe(true));
     const earlyReplays = [...replayStart.mock.calls];
 
     lastWrite.resolve();
@@ -209,7 +208,7 @@ describe("a node that has lost its votes", () => {
     });
 
     lostVotes.reason = undefined;
-    await inTime(() => expect(listVotedSlots()).toEqual([1]));
+    await node.advanceUntil(() => expect(listVotedSlots()).toEqual([1]));
   });
 
   test("downloads blocks, but replays no slot until its wait ends", async () => {
@@ -259,6 +258,6 @@ describe("a node with a halt block", () => {
     expect(haltAt(0n)).toThrow("the ledger already has block 1");
     expect(haltAt(1n)).not.toThrow();
     node.receive(statement(b, 2n, { kind: "nominate", x: [], y: listValues(2) }, chain[1]!.block.id));
-    await inTime(() => expect(haltAt(1n)).toThrow("has already voted on block 2"));
+    await node.advanceUntil(() => expect(haltAt(1n)).toThrow("has already voted on block 2"));
   });
 });

@@ -50,7 +50,6 @@ const say = (topic: Topic<ConsensusValue>): void => {
 };
 const listSent = () =>
   node.broadcast.mock.calls.filter(([, from]) => from !== b.responderId).map(([{ message }]) => message);
-const inTime = (expectations: () => void) => node.clock.skipPauses(until(expectations));
 const listBlocks = (): BlockData[] => {
   const { store } = node.ledger;
   return Array.from({ length: Number(store.blockCount()) }, (_, index) => store.blockData(BigInt(index)));
@@ -87,7 +86,7 @@ describe("a restarted node", () => {
     await restart(chain.slice(0, 3));
     await until(() => expect(listSent().map(({ topic }) => topic)).toEqual([COMMIT]));
     say(COMMIT);
-    await inTime(() => expect(node.onBlock.mock.calls).toEqual([[formed.block]]));
+    await node.advanceUntil(() => expect(node.onBlock.mock.calls).toEqual([[formed.block]]));
     expect(node.formBlock).not.toHaveBeenCalled();
   });
 
@@ -96,7 +95,7 @@ describe("a restarted node", () => {
     await restart(chain.slice(0, 3));
     await node.txManager.insert(txContext(2));
     say({ ...PREPARE, b: { counter: 2, values: valuesOf(2) }, p: { counter: 2, values: valuesOf(2) } });
-    await inTime(() => expect(node.worker.isStalled).toBe(true));
+    await node.advanceUntil(() => expect(node.worker.isStalled).toBe(true));
     expect(await node.metrics.text()).toMatch(/consensus_stalled\{cause="storedVotes".* 1$/m);
     expect(listSent().at(-1)?.topic).toMatchObject({ kind: "commit", b: { values: ballot.values } });
     expect(node.onBlock).not.toHaveBeenCalled();
@@ -125,7 +124,7 @@ describe("a restarted node", () => {
       return { appended: 1, targetBlockIndex: 3n };
     });
     say(COMMIT);
-    await inTime(() => expect(node.worker.acceptsTransactions).toBe(true));
+    await node.advanceUntil(() => expect(node.worker.acceptsTransactions).toBe(true));
     expect([listSent(), node.worker.waitReason]).toEqual([[], undefined]);
   });
 
@@ -143,14 +142,14 @@ describe("a restarted node", () => {
       for (const block of chain.slice(1, 3)) node.ledger.store.appendBlock(block);
       return { appended: 2, targetBlockIndex: 2n };
     });
-    await inTime(() => expect(node.ledger.store.latestBlock()).toEqual(decided));
+    await node.advanceUntil(() => expect(node.ledger.store.latestBlock()).toEqual(decided));
     expect(listSent().map(({ slotIndex }) => slotIndex)).toEqual([3n]);
   });
 
   test("fetches a block that its peer has decided, if no peer has its transactions", async () => {
     say(COMMIT);
     node.catchUp.mockRejectedValue(new Error("no peer has the block yet"));
-    await inTime(() => expect(node.catchUp).toHaveBeenCalled());
+    await node.advanceUntil(() => expect(node.catchUp).toHaveBeenCalled());
     expect(listSent().at(-1)?.topic.kind).toBe("externalize");
     expect(node.onFatal).not.toHaveBeenCalled();
   });
@@ -158,11 +157,11 @@ describe("a restarted node", () => {
   test("does not accept a ballot as prepared until it has the transactions", async () => {
     const vote = statement(b, 3n, { ...PREPARE, cn: 0, hn: 0 }, chain[2]!.block.id);
     node.receive(vote);
-    await inTime(() => expect(node.hasTaken(vote)).toBe(true));
+    await node.advanceUntil(() => expect(node.hasTaken(vote)).toBe(true));
     await node.idle();
     expect(listSent()).toEqual([]);
     node.fetchTxs.mockImplementation(async (_from, _hashes, _signal, onTxs) => onTxs([txContext(1)]));
-    await inTime(() => {
+    await node.advanceUntil(() => {
       node.receiveAgain(vote, "b");
       expect(listSent().at(-1)?.topic).toMatchObject({ p: ballot });
     });
