@@ -243,10 +243,11 @@ test("an offer needs a single sufficient output, which merging creates", async (
 test("an offer can pay a third party, and its fee comes out of the offered token", async () => {
   fundBob();
   await using maker = await walletOf(bob, ledger);
-  await using taker = await walletOf(alice, ledger);
+  await using taker = await walletOf(AccountKey.random(), ledger);
   const carol = AccountKey.random();
   const offer = await maker.swaps.offer(want, give, { payTo: carol.defaultSubaddress });
-  ledger.fund(alice.defaultSubaddress, [give.value]);
+  // In a ledger this small, an older input could tie with the offer's ring and have no lower mixin.
+  ledger.fund(taker.address, [give.value]);
   const payment = await taker.swaps.accept(offer);
   expect(payment.fee).toBe(OTHER_FEE);
   await payment.confirmed(QUICKLY);
