@@ -107,11 +107,10 @@ export class VirtualClock implements SteadyClock {
     return this.#now - start;
   }
 
-  /** Skips successive sleeps until the work settles, and returns their durations in milliseconds. */
+  /** Skips successive sleeps until the work settles, and returns their durations in milliseconds. Rethrows its error. */
   async skipPauses(work: Promise<unknown>): Promise<number[]> {
     const skipped: number[] = [];
-    const settle = () => true;
-    const done = work.then(settle, settle);
+    const done = work.then(() => true);
     while (!(await Promise.race([done, this.paused().then(() => false)])))
       if (this.#timers.length > 0) skipped.push(this.skipPause());
     return skipped;

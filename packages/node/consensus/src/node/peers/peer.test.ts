@@ -379,8 +379,7 @@ describe("transactions", () => {
     const fetching = remote.peer.fetchTxs(hashes, signal, (contexts) =>
       fetched.push(...contexts.map(({ txHash }) => txHash)),
     );
-    await clock.skipPauses(fetching);
-    await expect(fetching).rejects.toMatchObject({ code: "Peer" });
+    await expect(clock.skipPauses(fetching)).rejects.toMatchObject({ code: "Peer" });
     expect(fetched).toEqual(hashes.filter((_, i) => i !== 5));
   });
 
@@ -429,9 +428,8 @@ describe("transactions", () => {
 
     // A response with the wrong number of transactions also counts as a failure.
     remote.api.getTxs.mockClear().mockReturnValue({ payload: { case: "success", value: {} } });
-    const never = fetchTxs([hashOf(1)]);
+    const never = expect(fetchTxs([hashOf(1)])).rejects.toMatchObject({ code: "Peer" });
     expect(await clock.skipPauses(never)).toEqual([100, 100, 200, 300, 500, 800, 1300, 2100, 3400, 5500]);
-    await expect(never).rejects.toMatchObject({ code: "Peer" });
     expect(remote.api.getTxs).toHaveBeenCalledTimes(11);
   });
 });
