@@ -178,7 +178,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -208,7 +208,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -320,7 +320,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -358,7 +358,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -387,7 +387,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -515,7 +515,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -545,7 +545,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -657,7 +657,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -695,7 +695,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -724,7 +724,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -852,7 +852,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -882,7 +882,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "2"
@@ -994,7 +994,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1032,7 +1032,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1061,7 +1061,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m

@@ -392,7 +392,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-overseer
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -501,7 +501,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -559,7 +559,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -657,7 +657,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -724,7 +724,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -753,7 +753,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -883,7 +883,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -911,7 +911,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -948,7 +948,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1011,7 +1011,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1103,7 +1103,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1132,7 +1132,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1243,7 +1243,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1322,7 +1322,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1351,7 +1351,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1453,7 +1453,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1532,7 +1532,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1561,7 +1561,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1673,7 +1673,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1701,7 +1701,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -1738,7 +1738,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -1801,7 +1801,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -1876,7 +1876,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -1905,7 +1905,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2028,7 +2028,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2056,7 +2056,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -2093,7 +2093,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -2156,7 +2156,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -2238,7 +2238,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2267,7 +2267,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2390,7 +2390,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2418,7 +2418,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -2455,7 +2455,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -2518,7 +2518,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "1"
@@ -2600,7 +2600,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -2629,7 +2629,7 @@ spec:
             - name: admin
               containerPort: 8000
         - name: aesmd
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m

@@ -107,7 +107,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: gateway
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -243,7 +243,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -271,7 +271,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 250m
@@ -308,7 +308,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 100m
@@ -371,7 +371,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: explorer
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 500m
@@ -515,7 +515,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: check-secrets
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -539,7 +539,7 @@ spec:
             - secretRef:
                 name: wallet-service
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: 50m
@@ -568,7 +568,7 @@ spec:
             - "1"
       containers:
         - name: wallet-service
-          image: registry.example.com/mobilecoin-ts:0.11.0-sgx
+          image: registry.example.com/mobilecoin-ts:0.12.0-sgx
           resources:
             requests:
               cpu: "1"

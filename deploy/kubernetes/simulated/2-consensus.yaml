@@ -170,7 +170,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -196,7 +196,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -226,7 +226,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "2"
@@ -332,7 +332,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 100m
@@ -370,7 +370,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -487,7 +487,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -513,7 +513,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -543,7 +543,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "2"
@@ -649,7 +649,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 100m
@@ -687,7 +687,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -804,7 +804,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -830,7 +830,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -860,7 +860,7 @@ spec:
             - "1"
       containers:
         - name: consensus-node
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "2"
@@ -966,7 +966,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: ledger-distribution
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 100m
@@ -1004,7 +1004,7 @@ spec:
             - secretRef:
                 name: archive-writer
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m

@@ -45,7 +45,7 @@ spec:
       restartPolicy: OnFailure
       containers:
         - name: migrations
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m

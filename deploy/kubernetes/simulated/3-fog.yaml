@@ -392,7 +392,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-overseer
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -501,7 +501,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: fog-report-server
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 250m
@@ -559,7 +559,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -649,7 +649,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -676,7 +676,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-router
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "1"
@@ -737,7 +737,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -856,7 +856,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -882,7 +882,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -910,7 +910,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 250m
@@ -947,7 +947,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 100m
@@ -1010,7 +1010,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ingest-server
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "1"
@@ -1096,7 +1096,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1196,7 +1196,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1223,7 +1223,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "1"
@@ -1296,7 +1296,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1387,7 +1387,7 @@ spec:
           type: RuntimeDefault
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1414,7 +1414,7 @@ spec:
             - install -m 600 /development-root/* /attestation/
       containers:
         - name: fog-view-store
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "1"
@@ -1487,7 +1487,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1588,7 +1588,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1614,7 +1614,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1642,7 +1642,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 250m
@@ -1679,7 +1679,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 100m
@@ -1742,7 +1742,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: fog-ledger-router
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "1"
@@ -1811,7 +1811,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1923,7 +1923,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1949,7 +1949,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -1977,7 +1977,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 250m
@@ -2014,7 +2014,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 100m
@@ -2077,7 +2077,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "1"
@@ -2153,7 +2153,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -2265,7 +2265,7 @@ spec:
       shareProcessNamespace: true
       initContainers:
         - name: authority
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -2291,7 +2291,7 @@ spec:
             - -c
             - install -m 600 /development-root/* /attestation/
         - name: origin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
@@ -2319,7 +2319,7 @@ spec:
             - --blocks
             - "1"
         - name: ledger-sync
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 250m
@@ -2356,7 +2356,7 @@ spec:
             - secretRef:
                 name: archive-reader
         - name: watcher
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 100m
@@ -2419,7 +2419,7 @@ spec:
             timeoutSeconds: 5
       containers:
         - name: key-image-store
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: "1"
@@ -2495,7 +2495,7 @@ spec:
             failureThreshold: 2
             timeoutSeconds: 5
         - name: admin
-          image: registry.example.com/mobilecoin-ts:0.11.0
+          image: registry.example.com/mobilecoin-ts:0.12.0
           resources:
             requests:
               cpu: 50m
