@@ -7,6 +7,8 @@ import { findAllWellFormed, txContext } from "./testing/tx-context.ts";
 import { TxManager } from "./tx-manager.ts";
 
 const chain = sampleChain(3);
+/** Key images or output public keys that are in no block. */
+const NEW_KEYS = [7, 8, 9].map((byte): Uint8Array => new Uint8Array(32).fill(byte));
 
 let ledger: TestStore;
 let manager: TxManager;
@@ -41,8 +43,9 @@ describe("inserting a transaction", () => {
     expect(manager.has(txContext(1).txHash)).toBe(true);
   });
 
-  test("rejects proofs for outputs that the ledger does not have yet", async () => {
-    const early = { ...txContext(1), highestIndices: [ledger.store.txOutCount()] };
+  test.each([0, 1, 2])("rejects it until the ledger has the output that proof %i refers to", async (i) => {
+    const count = ledger.store.txOutCount();
+    const early = { ...txContext(1), highestIndices: [0n, 1n, count - 1n].with(i, count) };
     await expect(manager.insert(early)).rejects.toMatchObject({ result: "LedgerTxOutIndexOutOfBounds" });
     expect(txsAreWellFormed).not.toHaveBeenCalled();
     ledger.store.appendBlock(chain[2]!);
@@ -75,15 +78,40 @@ test.each<[string, Partial<WellFormedProperties>, string | undefined]>([
   ["the next block is its last chance", { tombstoneBlock: 3n }, undefined],
   ["it has expired", { tombstoneBlock: 2n }, "TombstoneBlockExceeded"],
   ["its tombstone is too far", { tombstoneBlock: 3n + MAX_TOMBSTONE_BLOCKS }, "TombstoneBlockTooFar"],
-  ["its input is spent", { keyImages: chain[1]!.contents.keyImages }, "ContainsSpentKeyImage"],
-  [
-    "its output is already in the ledger",
-    { outputPublicKeys: [chain[0]!.contents.outputs[3]!.publicKey] },
-    "ContainsExistingOutputPublicKey",
-  ],
+  ["all of its inputs and outputs are new", { keyImages: NEW_KEYS, outputPublicKeys: NEW_KEYS }, undefined],
 ])("reports whether a transaction can be appended when %s", async (_, properties, rejection) => {
   const { txHash } = await insert(1, properties);
   expect(manager.refusalOf(txHash)).toBe(rejection);
+});
+
+describe.each([0, 1, 2])("with a conflict at position %i of 3", (position) => {
+  const { contents } = chain[2]!;
+  const conflicts = [
+    {
+      name: "one input is spent",
+      properties: { keyImages: NEW_KEYS.with(position, contents.keyImages.at(-1)!) },
+      rejection: "ContainsSpentKeyImage",
+    },
+    {
+      name: "one output is already in the ledger",
+      properties: { outputPublicKeys: NEW_KEYS.with(position, contents.outputs.at(-1)!.publicKey) },
+      rejection: "ContainsExistingOutputPublicKey",
+    },
+  ];
+
+  test.each(conflicts)("rejects a transaction, and does not cache it, if $name", async (conflict) => {
+    ledger.store.appendBlock(chain[2]!);
+    const { txHash } = await insert(1, conflict.properties);
+    expect(manager.refusalOf(txHash)).toBe(conflict.rejection);
+    expect(manager.has(txHash)).toBe(false);
+  });
+
+  test.each(conflicts)("rejects a cached transaction once $name", async (conflict) => {
+    const { txHash } = await insert(1, conflict.properties);
+    expect(manager.refusalOf(txHash)).toBeUndefined();
+    ledger.store.appendBlock(chain[2]!);
+    expect(manager.refusalOf(txHash)).toBe(conflict.rejection);
+  });
 });
 
 test("reads the ledger once per block for a valid transaction, and rejects it once a block spends its input", async () => {
