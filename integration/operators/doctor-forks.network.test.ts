@@ -129,6 +129,7 @@ test("checks a node's own ledger against its peers, and its threshold", async ()
   const { out } = await mobilecoinHere(["doctor", "consensus-node", ...flags, "--enclave-mode", "gramine"]);
   expect(out).toContain(`block 3 is ${idAt(chain, 3)} on the ledger in ${ledger}, but ${idAt(fork, 3)}`);
   expect(out).toContain("problem: --network: with a threshold of 1, two quorums can be disjoint");
+  expect(out).toContain("problem: --fee-spend-public-key: the node has no fee keys");
 });
 
 const conflict = { responder_id: "b:1", block_index: 3, block_id: "aa", peer_block_id: "bb" };

@@ -1,6 +1,7 @@
 import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { parseEnv } from "node:util";
 import pg from "pg";
 import { afterAll, describe, expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
@@ -90,8 +91,11 @@ describe("the first hour's validators", () => {
 
   /** Returns doctor's findings for a node like the third one, before it starts, with some options overridden. */
   async function doctor(changed: Readonly<Record<string, string>> = {}) {
+    const fees = parseEnv(read("fees.env"));
     const options = {
       "--chain-id": "example",
+      "--fee-spend-public-key": fees.MC_FEE_SPEND_PUBLIC_KEY ?? "",
+      "--fee-view-public-key": fees.MC_FEE_VIEW_PUBLIC_KEY ?? "",
       "--block-version": "4",
       "--tokens": at("tokens.json"),
       "--minting-trust-root": at("trust-root.pem.pub"),

@@ -167,6 +167,11 @@ async function upgradeNodes(deployment: Deployment, waitForPayment: () => Promis
     for (const output of outputs) expect(output).toContain(bytesToHex(ledger.latestBlock().id));
   }
 
+  // A network that has run without fee keys gets the ones that the upgrade guide lists.
+  const feeKeys = readFileSync(join(root, "docs/upgrading.md"), "utf8").match(/MC_FEE_\w+=\w{64}/g) ?? [];
+  await deployment.shell(
+    `for FILE in units/*consensus-node@*.env; do grep -q MC_FEE_ $FILE || echo export ${feeKeys.join(" ")} >> $FILE; done`,
+  );
   await Promise.all(NODE_NAMES.map((name) => followUpgrade(name, 0, 1)));
   await Promise.all(NODE_NAMES.map((name) => followStop(name, 2, 3)));
   await Promise.all(NODE_NAMES.map((name) => followUpgrade(name, 1)));

@@ -1,6 +1,8 @@
 /** The procedures of docs/operators/kubernetes.md, docs/operators/kubernetes-upgrades.md and docs/upgrading-older.md. */
 import { deepEqual, equal, match, notEqual, rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { DEFAULT_FEE_RECIPIENT } from "@mobilecoin-ts/consensus/internal";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { renderChart } from "../../deploy/chart.ts";
 import { toYaml } from "../../deploy/yaml.ts";
 import { ROOT } from "../deployment/paths.ts";
@@ -228,6 +230,17 @@ function* upgradeAndUninstall(site: Installation, revision: number): Checks {
       // This is the installed size in another unit.
       consensus: { disk: "524288Mi" },
     });
+  yield [
+    "helm upgrade rejects a tokens ConfigMap without fee keys, and prints a command that adds the default ones",
+    async () => {
+      await site.kubectl("create configmap tokens --from-literal tokens.json={}");
+      await site.applyRequestedPatch({});
+      const { spendPublicKey, viewPublicKey } = DEFAULT_FEE_RECIPIENT;
+      equal(await site.get("configmap/tokens", ".data.MC_FEE_SPEND_PUBLIC_KEY"), bytesToHex(spendPublicKey));
+      equal(await site.get("configmap/tokens", ".data.MC_FEE_VIEW_PUBLIC_KEY"), bytesToHex(viewPublicKey));
+      await site.helm("upgrade", {});
+    },
+  ];
   yield [
     "helm upgrade rejects an implicit change of ingest's image",
     () => rejects(site.helm("upgrade", { image: NEXT_IMAGE }), /would lose its ingress key/),

@@ -4,6 +4,7 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { parseEnv } from "node:util";
 import { type Network, parseNetwork } from "@mobilecoin-ts/sdk";
 import { z } from "zod";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
@@ -134,11 +135,13 @@ export class FogDeployment implements AsyncDisposable {
     await this.#run(`${createOrigin}
       mobilecoin network new-key ${NODES.map((node) => `${node}/messages.pem`).join(" ")}
       mobilecoin network configure description.toml`);
+    const fees = parseEnv(this.#read("fees.env"));
     const startNode = async (node: string) => {
       const key = this.#read(`${node}/messages.pem`).split("\n")[1];
       const words = [
         `consensus-node --network ${node}/network.toml --ledger-path ${node}/ledger --origin-block-path origin-ledger`,
         `--block-version 4 --msg-signer-key ${key} --sealed-block-signing-key ${node}/sealed-key`,
+        `--fee-spend-public-key ${fees.MC_FEE_SPEND_PUBLIC_KEY} --fee-view-public-key ${fees.MC_FEE_VIEW_PUBLIC_KEY}`,
         `--peer-responder-id ${this.#address(`${node}-peer`)}`,
         `--peer-listen-uri insecure-mcp://127.0.0.1:${this.#port(`${node}-peer`)}/ ${this.#listen(node, "mc")}`,
       ];

@@ -38,6 +38,16 @@ keep their pods, so applying a revision restarts at most one of them, even in a 
 {{- if eq (len $changed) 1 }}{{ first $changed }}{{ end -}}
 {{- end }}
 
+{{/* Fails if the installed `tokens` ConfigMap lacks a fee key, because no validator could start again. Takes the root context. */}}
+{{- define "mobilecoin.requireFeeKeys" -}}
+{{- with lookup "v1" "ConfigMap" .Release.Namespace "tokens" }}
+  {{- if not (or (eq $.Values.chainId "local") (and (dig "data" "MC_FEE_SPEND_PUBLIC_KEY" "" .) (dig "data" "MC_FEE_VIEW_PUBLIC_KEY" "" .))) }}
+    {{- $patch := `{"data":{"MC_FEE_SPEND_PUBLIC_KEY":"26b507c63124a2f5e940b4fb89e4b2bb0a2078ed0c8e551ad59268b9646ec241","MC_FEE_VIEW_PUBLIC_KEY":"5222a1e9ae32d21c23114a5ce6bb39e0cb56aea350d4619d43b1207061b10346"}}` }}
+    {{- fail (printf "the tokens ConfigMap needs MC_FEE_SPEND_PUBLIC_KEY and MC_FEE_VIEW_PUBLIC_KEY: add the keys that all of the network's nodes use. If the network has run without them, this command keeps paying its fees to the reference's test address:\nkubectl patch configmap tokens --namespace %s --patch '%s'" $.Release.Namespace $patch) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
 {{/*
 Fails with the necessary command if server-side apply could not set a validator's update strategy. Takes the root context.
 

@@ -1,4 +1,5 @@
 {{- if .Values.consensus.nodes }}
+{{- include "mobilecoin.requireFeeKeys" $ }}
 {{ include "mobilecoin.disruptionBudget" (dict "root" $ "name" "consensus-node") }}
 {{- end }}
 {{- $restarted := include "mobilecoin.nodeToRestart" $ }}

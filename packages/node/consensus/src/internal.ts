@@ -1,3 +1,4 @@
+export { DEFAULT_FEE_RECIPIENT } from "./enclave/trusted-config.ts";
 export { findLargestQuorum } from "./node/peers/largest-quorum.ts";
 export { type PeerObservation, PeerSurvey } from "./node/survey/peer-survey.ts";
-export { VoteFiles } from "./node/votes/vote-files.ts";
+export { hasStartedBefore, VoteFiles } from "./node/votes/vote-files.ts";

@@ -11,7 +11,6 @@ import { blockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { findQuorumSplit } from "../../network/quorum-split.ts";
 import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
@@ -54,6 +53,7 @@ export interface NodeOptions extends EnclaveOptions, TokenOptions {
   readonly blockVersion: number;
   readonly haltAtBlock?: number;
   readonly lostVotes?: boolean;
+  readonly unsafeQuorum?: boolean;
   readonly clientTrackingCapacity: number;
   readonly mintingTrustRoot?: Uint8Array;
   readonly feeSpendPublicKey?: Uint8Array;
@@ -154,6 +154,12 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
       ).env("MC_LOST_VOTES"),
     )
     .addOption(
+      new Option(
+        "--unsafe-quorum",
+        "let a new node start although its quorum set allows honest nodes to fork the chain",
+      ).env("MC_UNSAFE_QUORUM"),
+    )
+    .addOption(
       new Option("--client-tracking-capacity <n>", "maximum number of client sessions to track")
         .env("MC_CLIENT_TRACKING_CAPACITY")
         .default(10_000)
@@ -170,13 +176,16 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
     .addOption(
       new Option(
         "--fee-spend-public-key <hex>",
-        "spend public key of the address that receives fees (default: the reference's test address)",
+        "spend public key of the address that receives fees (required, except on the chain local)",
       )
         .env("MC_FEE_SPEND_PUBLIC_KEY")
         .argParser(parseKey),
     )
     .addOption(
-      new Option("--fee-view-public-key <hex>", "view public key of the address that receives fees")
+      new Option(
+        "--fee-view-public-key <hex>",
+        "view public key of the address that receives fees (required, except on the chain local)",
+      )
         .env("MC_FEE_VIEW_PUBLIC_KEY")
         .argParser(parseKey),
     )
@@ -214,11 +223,12 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
   } = await import("@mobilecoin-ts/consensus");
   const { compileEarly, SealedKeyFile, startValidator } = await import("@mobilecoin-ts/consensus/node");
   const { LedgerStore } = await import("@mobilecoin-ts/ledger-store");
+  const { readFeeRecipient, requireSafeFirstStart } = await import("./start-checks.ts");
   const { chainId, peerResponderId, clientResponderId } = options;
   const messageSigningSeed = parseSignerKey(options.msgSignerKey);
   const authenticator = authenticatorOf(options);
-  const feeRecipient = feeRecipientOf(options);
   const enclave = await enclaveSite(options, chainId);
+  const feeRecipient = readFeeRecipient(options);
   const logger = createLogger({ name: "mc_consensus", level: options.log });
   const reading = (name: string) => ({
     name,
@@ -235,6 +245,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
     publicKey,
   });
   if (split !== undefined) {
+    requireSafeFirstStart(options, split);
     logger.warn({ reason: split.what, advice: split.advice }, "the quorum set allows two disjoint quorums");
     print(`warning: ${options.network}: ${split.what}; ${split.advice}`);
   }
@@ -298,18 +309,6 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
   await gracefulRun((keep, stop) => start(keep, stop).catch(ignoreIfStopped(stop)), {
     logger,
     stop: failed.signal,
-  });
-}
-
-/** Returns the configured fee recipient, if any. @throws CliError if only one of its keys is given */
-export function feeRecipientOf({
-  feeSpendPublicKey: spendPublicKey,
-  feeViewPublicKey: viewPublicKey,
-}: Partial<NodeOptions>) {
-  if (spendPublicKey !== undefined && viewPublicKey !== undefined) return { spendPublicKey, viewPublicKey };
-  if (spendPublicKey === undefined && viewPublicKey === undefined) return undefined;
-  throw new CliError("--fee-spend-public-key and --fee-view-public-key must be used together", {
-    exitCode: 2,
   });
 }
 

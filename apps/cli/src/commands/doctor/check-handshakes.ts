@@ -2,13 +2,13 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
-import type { TokensConfig } from "@mobilecoin-ts/consensus";
+import type { RecipientKeys, TokensConfig } from "@mobilecoin-ts/consensus";
 import { probePeers } from "@mobilecoin-ts/consensus/node";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { enclaveSite } from "../../server/enclave-options.ts";
-import { feeRecipientOf, type NodeOptions } from "../consensus-node/command.ts";
+import type { NodeOptions } from "../consensus-node/command.ts";
 import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
 import type { Findings } from "./findings.ts";
 
@@ -22,7 +22,10 @@ const HANDSHAKE_TIMEOUT_MS = 13_000;
 export async function checkHandshakes(
   findings: Findings,
   options: Partial<NodeOptions>,
-  tokens: TokensConfig,
+  {
+    tokens,
+    feeRecipient,
+  }: { readonly tokens: TokensConfig; readonly feeRecipient: RecipientKeys | undefined },
   peers: readonly ServiceUri[],
 ): Promise<void> {
   const { enclaveMode = "process", developmentRoot, chainId = "", mintingTrustRoot } = options;
@@ -47,7 +50,6 @@ export async function checkHandshakes(
   };
   try {
     const config = { ...tokens, blockVersion: blockVersion(options.blockVersion ?? 0) };
-    const feeRecipient = feeRecipientOf(options);
     const failures = await probePeers({
       enclave: await enclaveSite(enclaveOptions, chainId),
       init: { peerResponderId, clientResponderId, config, feeRecipient, mintingTrustRoot },

@@ -14,9 +14,11 @@ import { archiveFetcher } from "@mobilecoin-ts/ledger-sync";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { CliError } from "../../core/cli-error.ts";
 import { findQuorumSplit } from "../../network/quorum-split.ts";
 import type { NodeOptions } from "../consensus-node/command.ts";
 import { findKeyFile, parseSignerKey } from "../consensus-node/node-keys.ts";
+import { readFeeRecipient } from "../consensus-node/start-checks.ts";
 import { compareRules, feesOf } from "./check-consensus.ts";
 import { checkFile } from "./check-files.ts";
 import { checkHandshakes } from "./check-handshakes.ts";
@@ -42,6 +44,7 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
   const keyFile = seed && findKeyFile(msgSignerKey ?? "");
   if (keyFile !== undefined) checkFile(findings, "--msg-signer-key", keyFile, false);
   const tokens = checkTokens(findings, options);
+  const fees = checkFeeKeys(findings, options);
   // Ignore unreadable directories here, because `checkOptions` already reports them.
   const stateOf = async (directory: string | undefined) =>
     directory === undefined ? undefined : checkLedger(new Findings(), "", directory, false);
@@ -79,7 +82,18 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
   ]);
   const own = ledger === undefined ? [] : [{ about: `the ledger in ${ledger.directory}`, state: ledger }];
   await compareChains(findings, [...own, ...peers], { chainId: options.chainId, timeoutMs: TIME_LIMIT_MS });
-  if (tokens !== undefined) await checkHandshakes(findings, options, tokens, responding);
+  if (tokens !== undefined && fees !== undefined)
+    await checkHandshakes(findings, options, { tokens, ...fees }, responding);
+}
+
+function checkFeeKeys(findings: Findings, options: Partial<NodeOptions>) {
+  try {
+    return { feeRecipient: readFeeRecipient(options) };
+  } catch (error) {
+    if (!(error instanceof CliError)) throw error;
+    findings.problem("--fee-spend-public-key", error.message, error.advice ?? "");
+    return undefined;
+  }
 }
 
 function checkTokens(findings: Findings, options: Partial<NodeOptions>): TokensConfig | undefined {

@@ -10,7 +10,7 @@ export function describeFaultTolerance({ nodes, threshold }: NetworkDescription)
   const overlap = analyzeQuorumOverlap({ local, members, threshold });
   if (overlap.kind === "disjoint") {
     const { what, advice } = describeQuorumSplit(threshold, overlap);
-    return [`warning: ${what}`, `  ${advice}; until then, no node may fail or lose its connections safely`];
+    return [`warning: ${what}`, `  ${advice}; otherwise, a new node starts only with --unsafe-quorum`];
   }
   const { quorumSize, maxStopped, maxDishonest } = overlap;
   const count = (n: number) => (n === 0 ? "No node" : n === 1 ? "1 node" : `${n} nodes`);

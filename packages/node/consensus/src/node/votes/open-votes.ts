@@ -1,8 +1,5 @@
 import { dirname } from "node:path";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { syncDirectory } from "@mobilecoin-ts/runtime/files";
-import { blockchainConfigDigest } from "../../config/blockchain-config.ts";
-import type { ConsensusNodeOptions } from "../node-options.ts";
 import type { NodeParts } from "../start/node-parts.ts";
 import { PeerSurvey } from "../survey/peer-survey.ts";
 import { LostVotes } from "./lost-votes.ts";
@@ -50,10 +47,4 @@ export async function openVotes(
     onFatal: options.onFatal,
   });
   return { database, lostVotes: started.use(lostVotes) };
-}
-
-/** Returns a string that identifies the settings that determine which block a list of values produces. */
-export function identifyBlockRules({ config, feeRecipient }: ConsensusNodeOptions): string {
-  const keys = feeRecipient === undefined ? [] : [feeRecipient.viewPublicKey, feeRecipient.spendPublicKey];
-  return [blockchainConfigDigest(config), ...keys].map(bytesToHex).join(" ");
 }

@@ -2,14 +2,19 @@ import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { signBlock } from "@mobilecoin-ts/ledger";
 import type { SlotVotes } from "@mobilecoin-ts/scp/internal";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { blockchainConfigDigest } from "../../config/blockchain-config.ts";
+import { DEFAULT_FEE_RECIPIENT } from "../../enclave/trusted-config.ts";
 import type { ConsensusValue } from "../../messages/index.ts";
+import { TEST_INIT } from "../../testing/test-program.ts";
 import { mintConfigTx, mintTx } from "../testing/test-mints.ts";
 import { sampleChain } from "../testing/test-store.ts";
 import { TEST_EVIDENCE } from "../testing/test-worker.ts";
 import type { CandidateBlock } from "../worker/block-maker.ts";
+import { identifyBlockRules } from "./block-rules.ts";
 import { VoteDatabase } from "./vote-database.ts";
 
 const { block, contents } = sampleChain(2)[1]!;
@@ -126,4 +131,25 @@ test("stores a wait for each chain, and locks out older releases while any is pe
   }
   using database = new DatabaseSync(file());
   expect(database.prepare("PRAGMA user_version").get()?.user_version).toBe(2);
+});
+
+test("votes that were stored with or without the default fee keys match only those keys", () => {
+  const { config } = TEST_INIT;
+  const { viewPublicKey, spendPublicKey } = DEFAULT_FEE_RECIPIENT;
+  const swapped = { viewPublicKey: spendPublicKey, spendPublicKey: viewPublicKey };
+  const toBasis = (...keys: Uint8Array[]) =>
+    [block.id, blockchainConfigDigest(config), ...keys].map(bytesToHex).join(" ");
+  using votes = open();
+  votes.write({ ...votesOf(1n), basis: toBasis() }, 0n);
+  votes.write({ ...votesOf(2n), basis: toBasis(viewPublicKey, spendPublicKey) }, 0n);
+  votes.write({ ...votesOf(3n), basis: toBasis(spendPublicKey, viewPublicKey) }, 0n);
+
+  const listMatches = (rules: string) =>
+    votes
+      .read()
+      .filter(({ basis }) => basis === `${bytesToHex(block.id)} ${rules}`)
+      .map(({ slotIndex }) => slotIndex);
+  expect(listMatches(identifyBlockRules({ config }))).toEqual([1n, 2n]);
+  expect(listMatches(identifyBlockRules({ config, feeRecipient: DEFAULT_FEE_RECIPIENT }))).toEqual([1n, 2n]);
+  expect(listMatches(identifyBlockRules({ config, feeRecipient: swapped }))).toEqual([3n]);
 });

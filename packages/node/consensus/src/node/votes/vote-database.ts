@@ -6,6 +6,7 @@ import type { SlotVotes, VoteDisk } from "@mobilecoin-ts/scp/internal";
 import type { ConsensusValue } from "../../messages/index.ts";
 import { NodeError } from "../error.ts";
 import type { CandidateBlock } from "../worker/block-maker.ts";
+import { completeBasis } from "./block-rules.ts";
 import { decodeBallots, encodeBallots, storedBlockCodec } from "./vote-codec.ts";
 import { DATABASE_FILE } from "./vote-files.ts";
 
@@ -101,7 +102,7 @@ export class VoteDatabase implements VoteDisk<ConsensusValue, CandidateBlock>, D
           const blocks = this.#prepare("listBlocks").all(originId, slot);
           return {
             slotIndex: slot,
-            basis,
+            basis: completeBasis(basis),
             ballots: decodeBallots(requireBytes(ballots)),
             blocks: blocks.map(({ block }) => storedBlockCodec.decode(requireBytes(block))),
           };

@@ -22,6 +22,13 @@ interface WaiverResult {
 
 const APPLIED = "applied";
 
+const locateVotes = (sealedKeyPath: string): string => `${sealedKeyPath}.votes`;
+
+/** Returns whether a node has run with this sealed key file. An enclave upgrade replaces that file, but not the votes. */
+export function hasStartedBefore(sealedKeyPath: string): boolean {
+  return existsSync(sealedKeyPath) || existsSync(locateVotes(sealedKeyPath));
+}
+
 /** The files that accompany a node's vote database: its mark and any waiver. Methods throw the system's errors. */
 export class VoteFiles {
   readonly directory: string;
@@ -30,7 +37,7 @@ export class VoteFiles {
   readonly #waiverResult: string;
 
   constructor(sealedKeyPath: string, originId: Uint8Array) {
-    this.directory = `${sealedKeyPath}.votes`;
+    this.directory = locateVotes(sealedKeyPath);
     this.#mark = `${sealedKeyPath}.voted-${bytesToHex(originId)}`;
     this.#waiver = join(this.directory, "waiver");
     this.#waiverResult = join(this.directory, "waiver-result");
