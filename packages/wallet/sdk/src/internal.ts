@@ -1,4 +1,5 @@
 export type { ExternalSubaddresses } from "./account/subaddresses/external-subaddresses.ts";
+export { isInvoiceIndex } from "./account/subaddresses/invoice-index.ts";
 export { isCancellationEntry } from "./history/entry.ts";
 export { openStatement, type Statement } from "./history/statement.ts";
 export { formatStatement, type toMovementJson } from "./history/statement-format.ts";

@@ -92,7 +92,7 @@ export const messages = defineMessages("settings/accounts", {
     detail: "Find funds received in another wallet",
     offerTitle: "Used this recovery phrase in another wallet?",
     offerText:
-      "Funds received in the desktop wallet or through another Fog provider may not appear until you run a recovery scan.",
+      "Funds received in the desktop wallet, through a shop’s invoices or through another Fog provider may not appear until you run a recovery scan.",
     providerTitle: "Your Fog provider has changed",
     providerText: "Funds sent to your old address may not appear until you run a recovery scan.",
     missingTitle: "Your balance may be too low",

@@ -142,6 +142,9 @@ export abstract class OwnedOutputs {
   /** Adds the key images of unverified outputs. @throws SdkError `ForeignAnswer` if the key images are inconsistent. */
   verify(_keyImages: readonly SyncedTxo[]): void {}
 
+  /** @internal Tracks the subaddresses that the memos of the unclaimed outputs reveal. A stored state can have such outputs. */
+  claimByMemos(): void {}
+
   /** All outputs ever received, oldest first. */
   get outputs(): readonly WalletTxOut[] {
     return this.captureOutputs()();

@@ -16,7 +16,7 @@ import type { LocalLedger, ScannedBlock } from "../../scan/scanned-block.ts";
 import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
 import type { ContentPiece } from "../../store/content-pieces.ts";
 import type { Entries } from "../archive/history-chunk.ts";
-import { ChangeFinder } from "../outputs/change-finder.ts";
+import { SubaddressFinder } from "../outputs/subaddress-finder.ts";
 import { requireDistinct, type SubaddressTxOut, UnverifiedOutputs } from "../outputs/unverified-outputs.ts";
 import {
   type FoundTxOut,
@@ -27,7 +27,7 @@ import {
   type UnverifiedTxOut,
   type WalletTxOut,
 } from "../outputs/wallet-tx-out.ts";
-import { type ExternalSubaddresses, omitExternal } from "../subaddresses/external-subaddresses.ts";
+import type { ExternalSubaddresses } from "../subaddresses/external-subaddresses.ts";
 import type { IndexRange } from "../subaddresses/index-ranges.ts";
 import { rangeOf, SubaddressBook, type Subaddresses } from "../subaddresses/subaddress-book.ts";
 import type { Coverage } from "./coverage.ts";
@@ -58,7 +58,7 @@ export class WalletState extends OwnedOutputs {
   readonly #encoder: StateEncoder;
   readonly #subaddresses: SubaddressBook;
   readonly #external: ExternalSubaddresses | undefined;
-  readonly #change: ChangeFinder;
+  readonly #finder: SubaddressFinder;
   /** The outputs for subaddresses that are not tracked yet, by spend public key. */
   readonly #unclaimed = new Map<string, UnclaimedTxOut[]>();
   readonly #unverified = new UnverifiedOutputs();
@@ -127,9 +127,9 @@ export class WalletState extends OwnedOutputs {
     this.#account = account instanceof AccountKey ? account : undefined;
     this.#view = view;
     this.#encoder = new StateEncoder(view, known);
-    this.#subaddresses = new SubaddressBook(view, gapLimit, omitExternal(known.subaddresses, external));
+    this.#subaddresses = new SubaddressBook(view, gapLimit, known.subaddresses);
     this.#external = external;
-    this.#change = new ChangeFinder(view, gapLimit);
+    this.#finder = new SubaddressFinder(view, gapLimit, external);
     this.#localLedger = ledger?.localLedger;
     this.scansInBackground = ledger?.scansInBackground === true;
     this.keyImageLog = new KeyImageLog(known.keyImages, known.logLink);
@@ -156,8 +156,8 @@ export class WalletState extends OwnedOutputs {
     for (const check of this.scansInBackground ? known.spendChecks : [])
       if (this.#unverified.find(check.txOutPublicKey) !== undefined) this.spendChecks.add(check);
     for (const one of subaddresses) this.lookAt(one);
-    // Releases before 0.4 did not search for the subaddress of change.
-    for (const output of this.listUnclaimed()) this.#trackIfChange(output, output.spendPublicKey);
+    // A caller with external subaddresses does this once it is watching, because spent outputs are not replayed to it.
+    if (external === undefined) this.claimByMemos();
     if (discardsLog) this.dropKeyImageLog();
   }
 
@@ -256,6 +256,14 @@ export class WalletState extends OwnedOutputs {
   /** @internal Tracks stored ranges, which can exceed the size limit of `lookAt`. */
   track(ranges: readonly IndexRange[]): void {
     if (ranges.filter((range) => this.#subaddresses.extend(range)).length > 0) this.#claim();
+  }
+
+  /** @internal */
+  override claimByMemos(): void {
+    const found = this.listUnclaimed().flatMap(
+      (output) => this.#findByMemo(output, output.spendPublicKey) ?? [],
+    );
+    this.track(found.map(rangeOf));
   }
 
   /** @internal Derives the subaddresses that `apply` needs for these outputs, without blocking the event loop. */
@@ -544,16 +552,20 @@ export class WalletState extends OwnedOutputs {
 
   #addFound(found: FoundTxOut, spendPublicKey: Uint8Array): void {
     const subaddressIndex =
-      this.#subaddresses.find(spendPublicKey) ?? this.#trackIfChange(found, spendPublicKey);
+      this.#subaddresses.find(spendPublicKey) ?? this.#trackByMemo(found, spendPublicKey);
     if (subaddressIndex !== undefined) this.#addOutput(found, subaddressIndex);
     else this.#addUnclaimed({ ...found, spendPublicKey: spendPublicKey.slice() });
   }
 
-  /** Tracks and returns an output's subaddress, if the output is change whose index can be found. */
-  #trackIfChange({ txOut, sharedSecret }: FoundTxOut, spendPublicKey: Uint8Array): bigint | undefined {
-    const index = this.#change.find(decryptMemo(txOut.eMemo, sharedSecret), spendPublicKey);
+  /** Tracks and returns an output's subaddress, if its memo reveals it. */
+  #trackByMemo(found: FoundTxOut, spendPublicKey: Uint8Array): bigint | undefined {
+    const index = this.#findByMemo(found, spendPublicKey);
     if (index !== undefined) this.track([rangeOf(index)]);
     return index;
+  }
+
+  #findByMemo({ txOut, sharedSecret }: FoundTxOut, spendPublicKey: Uint8Array): bigint | undefined {
+    return this.#finder.find(decryptMemo(txOut.eMemo, sharedSecret), spendPublicKey);
   }
 
   /** Yields the outputs, of any token, whose spend public keys belong to tracked subaddresses. */

@@ -2,7 +2,8 @@ import type { IndexRange } from "./index-ranges.ts";
 
 /**
  * Subaddresses that the caller stores, such as those of a shop's invoices. The wallet's state omits them, so their number
- * does not affect the time to open or save it. Tracking one of them still finds its earlier outputs.
+ * does not affect the time to open or save it. Tracking one of them still finds its earlier outputs. A block
+ * scan stores only those that the caller lacks and a memo reveals.
  */
 export interface ExternalSubaddresses {
   /** Returns whether the caller is responsible for an index, whether or not the index is in use. */

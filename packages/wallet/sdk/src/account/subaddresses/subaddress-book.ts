@@ -5,6 +5,7 @@ import { sleep } from "@mobilecoin-ts/runtime";
 import { SubaddressTable } from "@mobilecoin-ts/transaction";
 import { SCANNED_SUBADDRESSES } from "@mobilecoin-ts/transaction/internal";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
+import { isInvoiceIndex } from "./invoice-index.ts";
 
 /** The subaddresses to track: a single index, or the range from `from` to `to - 1`. */
 export type Subaddresses = bigint | IndexRange;
@@ -105,10 +106,10 @@ export class SubaddressBook {
 
   /**
    * Records that a subaddress received a payment, and tracks it and the following ones up to the gap limit. Returns
-   * whether any of them were new. A gap limit of 0 tracks none.
+   * whether any of them were new. A gap limit of 0 tracks none, and neither does a payment to an invoice.
    */
   noteUse(index: bigint): boolean {
-    if (index >= FIRST_RESERVED_SUBADDRESS || this.#gapLimit === 0n) return false;
+    if (index >= FIRST_RESERVED_SUBADDRESS || isInvoiceIndex(index) || this.#gapLimit === 0n) return false;
     return this.extend({ from: index, to: index + 1n + this.#gapLimit });
   }
 

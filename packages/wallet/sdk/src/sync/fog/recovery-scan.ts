@@ -12,6 +12,7 @@ import {
   StateEncoder,
 } from "../../account/state/stored-state.ts";
 import type { WalletState } from "../../account/state/wallet-state.ts";
+import { isInvoiceIndex } from "../../account/subaddresses/invoice-index.ts";
 import { SubaddressBook } from "../../account/subaddresses/subaddress-book.ts";
 import { SdkError } from "../../error.ts";
 import { checkedBlocks } from "../../scan/checked-blocks.ts";
@@ -104,7 +105,10 @@ export async function encodeContinuation(
   const unclaimed = outputs.state.unclaimed.filter(isScanned);
   const owned = await outputs.filter(isScanned);
   const subaddresses = new SubaddressBook(view, gapLimit);
-  for (const { subaddressIndex } of owned) subaddresses.noteUse(subaddressIndex);
+  for (const { subaddressIndex } of owned) {
+    if (isInvoiceIndex(subaddressIndex)) subaddresses.add(subaddressIndex);
+    else subaddresses.noteUse(subaddressIndex);
+  }
   return joinPieces(
     new StateEncoder(view).piecesOf({
       ...EMPTY_STATE,

@@ -82,6 +82,7 @@ export class AccountInvoices implements ExternalSubaddresses {
       // The service may have crashed after recreating a paid invoice, and before saving the wallet.
       const orphans = opened.wallet.snapshot.untrackedSubaddresses.map((key) => hexToBytes(key));
       for (const index of await this.find(orphans)) opened.lookAt(index);
+      opened.wallet.owned().claimByMemos();
     } else if (opened.isFirstSync) {
       // The history includes spent outputs, so retired invoices are searched once more, even beyond the limit.
       const all = await this.#list("all");

@@ -132,9 +132,15 @@ export class DepositFeed {
 
       const isDue = ({ opened, txo }: Arrival) => txo.blockIndex < end && txo.blockIndex < opened.blockCount;
       const next = this.#late.slice(-BATCH_SIZE);
-      const added = [...(await this.#publish(next.toReversed().filter(isCurrent)))];
+      const current = next.toReversed().filter(isCurrent);
+      const suspendedLate = await this.#suspendWithoutInvoice(current);
+      const added = [...(await this.#publish(current.filter((arrival) => !suspendedLate.has(arrival))))];
       this.#late.length -= next.length;
-      const due = await this.#takeReady(this.#waiting.filter(isDue));
+
+      const scanned = this.#waiting.filter(isDue);
+      const suspended = await this.#suspendWithoutInvoice(scanned.filter((one) => !this.#held.has(one)));
+      this.#waiting = this.#waiting.filter((arrival) => !suspended.has(arrival));
+      const due = await this.#takeReady(scanned.filter((arrival) => !suspended.has(arrival)));
       const done = new Set<Arrival>();
       try {
         for (let start = 0; start < due.length; start += BATCH_SIZE) {
@@ -154,6 +160,29 @@ export class DepositFeed {
   close(): void {
     this.#isClosed = true;
     this.#wake();
+  }
+
+  /**
+   * Suspends and returns the payments that only a memo led to, because the store has lost their invoices. Invoice events are
+   * derived from this feed, so a reader that passed such a deposit would get no event when its invoice is recreated.
+   */
+  async #suspendWithoutInvoice(arrivals: readonly Arrival[]): Promise<ReadonlySet<Arrival>> {
+    const { connection, tables } = this.#context;
+    const payments = arrivals.filter(({ opened, txo }) => opened.owner.external.covers(txo.subaddressIndex));
+    const suspended = new Set<Arrival>();
+    for (const [opened, own] of Map.groupBy(payments, ({ opened }) => opened)) {
+      // Suspend them before the read, so that an invoice that is stored during it resumes them.
+      const cancels = new Map(own.map((arrival) => [arrival, opened.deposits.suspend(arrival.txo)]));
+      const owner = hashInvoiceOwner(tables, opened.owner.keys);
+      const indices = own.map(({ txo }) => txo.subaddressIndex);
+      const rows = await read(connection, new InvoiceIndex(tables).findByIndices(owner, indices));
+      const stored = new Set(rows.map(({ value }) => value.subaddressIndex));
+      for (const [arrival, cancel] of cancels) {
+        if (stored.has(arrival.txo.subaddressIndex)) cancel();
+        else suspended.add(arrival);
+      }
+    }
+    return suspended;
   }
 
   #isUndatedInvoicePayment({ txo }: Arrival): boolean {

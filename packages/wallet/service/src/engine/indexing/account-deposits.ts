@@ -1,5 +1,6 @@
 import { AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { Subaddresses } from "@mobilecoin-ts/sdk";
 import { type BlockCount, type BlockIndex, validateSenderMemo } from "@mobilecoin-ts/transaction";
 import type { TxoFilter, UncertaintyReason } from "../../model/engine.ts";
 import { isPlaced, type OwnTxo, type PlacedTxo } from "../../model/records/own-txo.ts";
@@ -30,6 +31,8 @@ export class AccountDeposits {
   readonly #uncertain = new Map<PlacedTxo, UncertaintyReason>();
   /** The outputs whose classification is uncertain, excluding those that are already queued for reclassification. */
   readonly #parked = new Set<PlacedTxo>();
+  /** The payments to invoices that the store lacks, by subaddress index. */
+  readonly #withoutInvoice = new Map<bigint, Set<PlacedTxo>>();
   #hasNewFacts = false;
   /** The block count up to which outputs without a Fog record are known, or undefined if the wallet scans all blocks. */
   #scannedBlockCount: BlockCount | undefined;
@@ -86,6 +89,31 @@ export class AccountDeposits {
     this.#arrivals = [];
     this.#hasNewFacts = false;
     return arrivals;
+  }
+
+  /** Keeps a payment to an invoice's subaddress until `resume` queues it again. Returns a function that cancels this. */
+  suspend(txo: PlacedTxo): () => void {
+    const index = txo.subaddressIndex;
+    this.#withoutInvoice.set(index, (this.#withoutInvoice.get(index) ?? new Set()).add(txo));
+    return () => {
+      const txos = this.#withoutInvoice.get(index);
+      txos?.delete(txo);
+      if (txos?.size === 0) this.#withoutInvoice.delete(index);
+    };
+  }
+
+  /** Queues the suspended payments to these subaddresses. */
+  resume(subaddresses: Subaddresses): void {
+    const indices =
+      typeof subaddresses === "bigint"
+        ? [subaddresses]
+        : [...this.#withoutInvoice.keys()].filter(
+            (index) => subaddresses.from <= index && index < subaddresses.to,
+          );
+    for (const index of indices) {
+      for (const txo of this.#withoutInvoice.get(index) ?? []) this.#arrivals.push(txo);
+      this.#withoutInvoice.delete(index);
+    }
   }
 
   /** Records the result of classifying an output. */

@@ -110,7 +110,7 @@ export interface OpenedAccount extends AddressOwner {
 
 /** An account's SDK wallet. It passes every change that the wallet reports on to the unspent outputs and the tables. */
 export class AccountWallet {
-  owner: Pick<WalletOwner, "id" | "keys" | "mainAddress" | "firstBlock">;
+  owner: Pick<WalletOwner, "id" | "keys" | "mainAddress" | "firstBlock" | "external">;
   /** Whether a background scan has yet to add earlier blocks, such as those that release 0.8 skipped. They may contain any payment. */
   skipsBlocks: boolean;
   readonly wallet: OpenWallet;
@@ -347,6 +347,7 @@ export class AccountWallet {
   /** Starts tracking these subaddresses. Earlier payments to them are found no later than the next sync. */
   lookAt(subaddresses: Subaddresses): void {
     this.wallet.trackSubaddresses(subaddresses);
+    this.deposits.resume(subaddresses);
     this.#lookups++;
     this.#needsSync = true;
     this.#context.onActivity(this.owner.id);
