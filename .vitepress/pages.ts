@@ -12,7 +12,7 @@ export const PAGES = globSync(
   .map((page) => page.replaceAll("\\", "/"))
   .sort();
 
-/** The API reference's indexes by entry point. They keep released anchors working, and are not listed or searched. */
+/** The API reference's indexes by entry point. They are not listed or searched. */
 export const UNLISTED_PAGES = ENTRY_POINTS.map(({ path }) => `docs/sdk/api/${path}`);
 
 /** The page that the site shows at its root. */

@@ -1,8 +1,7 @@
-import { inBrowser, onContentUpdated, type Theme, useData } from "vitepress";
+import { type Theme, useData } from "vitepress";
 import DefaultTheme from "vitepress/theme-without-fonts";
 import { defineComponent, h, onMounted, ref, watch } from "vue";
 import { addNavigation } from "./navigation.ts";
-import { forwardReleasedAnchor } from "./released-anchors.ts";
 import "./theme.css";
 import "./landing.css";
 
@@ -26,10 +25,6 @@ const MermaidDiagram = defineComponent({
 
 export default {
   extends: DefaultTheme,
-  setup() {
-    onContentUpdated(forwardReleasedAnchor);
-    if (inBrowser) addEventListener("hashchange", forwardReleasedAnchor);
-  },
   enhanceApp({ app, siteData }) {
     app.component("MermaidDiagram", MermaidDiagram);
     siteData.value = { ...siteData.value, themeConfig: addNavigation(siteData.value.themeConfig) };

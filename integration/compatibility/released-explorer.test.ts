@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as schemas from "@mobilecoin-ts/explorer-api/schemas";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { openApiDocument } from "../../packages/node/explorer-api/src/http/openapi.ts";
 import { findOpenApiBreaks } from "../../scripts/release/openapi-comparison.ts";
-import { describeReleases } from "./released.ts";
+import { PREVIOUS_RELEASE } from "./released.ts";
 
 const FILE = "explorer-openapi.json";
 
@@ -21,29 +21,25 @@ function contractOf(json: string) {
   });
 }
 
-describeReleases(
-  "the explorer API",
-  (directory) => {
-    const document = readFileSync(join(directory, FILE), "utf8");
-    const released = contractOf(document);
+describe("the explorer API of the previous release", () => {
+  const document = readFileSync(join(PREVIOUS_RELEASE, FILE), "utf8");
+  const released = contractOf(document);
 
-    test("the OpenAPI document is compatible", () => {
-      const breaks = findOpenApiBreaks(JSON.parse(document), openApiDocument());
-      expect(breaks, "see docs/releases.md#http-compatibility").toEqual([]);
-    });
+  test("the OpenAPI document is compatible", () => {
+    const breaks = findOpenApiBreaks(JSON.parse(document), openApiDocument());
+    expect(breaks, "see docs/releases.md#http-compatibility").toEqual([]);
+  });
 
-    test("the OpenAPI document keeps its component names, patterns and limits", () => {
-      expect(contractOf(JSON.stringify(openApiDocument()))).toMatchObject(released);
-    });
+  test("the OpenAPI document keeps its component names, patterns and limits", () => {
+    expect(contractOf(JSON.stringify(openApiDocument()))).toMatchObject(released);
+  });
 
-    test("an exported JSON Schema includes the components that it refers to", () => {
-      const { json, parts } = contractOf(JSON.stringify(schemas.tokenSchema));
-      const { Token, ActiveMinting, ActiveMintConfig, SignerSet } = released.components.schemas;
-      expect(json).toEqual({ $ref: "#/components/schemas/Token" });
-      expect(parts).toMatchObject({ Token, ActiveMinting, ActiveMintConfig, SignerSet });
-      const referenced = JSON.stringify(parts).match(/(?<=#\/components\/schemas\/)\w+/g);
-      expect(new Set(Object.keys(parts))).toEqual(new Set(["Token", ...(referenced ?? [])]));
-    });
-  },
-  FILE,
-);
+  test("an exported JSON Schema includes the components that it refers to", () => {
+    const { json, parts } = contractOf(JSON.stringify(schemas.tokenSchema));
+    const { Token, ActiveMinting, ActiveMintConfig, SignerSet } = released.components.schemas;
+    expect(json).toEqual({ $ref: "#/components/schemas/Token" });
+    expect(parts).toMatchObject({ Token, ActiveMinting, ActiveMintConfig, SignerSet });
+    const referenced = JSON.stringify(parts).match(/(?<=#\/components\/schemas\/)\w+/g);
+    expect(new Set(Object.keys(parts))).toEqual(new Set(["Token", ...(referenced ?? [])]));
+  });
+});

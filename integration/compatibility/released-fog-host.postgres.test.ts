@@ -1,4 +1,4 @@
-import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempDisposableSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet, devnetAccount, nodeArchiveFolder } from "@mobilecoin-ts/devnet";
@@ -12,8 +12,8 @@ import { readSiteSettings } from "../../apps/cli/src/commands/fog/site/read-sett
 import { freePorts, isFree } from "../../packages/devnet/src/ports.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { runCommand } from "../record-release/clients.ts";
-import { fogUserSchema, openFogUser, startFogHost } from "../record-release/fog-host.ts";
-import { describeReleases, extractArchive } from "./released.ts";
+import { FOG_BACKUP_FILE, fogUserSchema, openFogUser, startFogHost } from "../record-release/fog-host.ts";
+import { describeReleases, extractArchive, listArchive } from "./released.ts";
 
 const ARCHIVE = "fog-host.tar";
 
@@ -104,4 +104,27 @@ describeReleases(
     );
   },
   ARCHIVE,
+);
+
+describeReleases(
+  "Fog host backup",
+  (released) => {
+    test("restores every file of the host, except for its downloaded blocks and its root key", async () => {
+      using scratch = mkdtempDisposableSync(join(tmpdir(), "released-"));
+      extractArchive(released, ARCHIVE, scratch.path);
+      const restored = join(scratch.path, "restored");
+      await runCommand(["fog", "restore-host", join(scratch.path, FOG_BACKUP_FILE), "--dir", restored]);
+
+      const readFiles = (cwd: string, exclude: string[] = []) =>
+        globSync("**", { cwd, exclude })
+          .filter((name) => statSync(join(cwd, name)).isFile())
+          .sort()
+          .map((name) => [name, readFileSync(join(cwd, name), "base64")]);
+      const files = readFiles(join(scratch.path, "fog"), ["data", "certificates/root.key"]);
+      expect(files.map(([name]) => name)).toContain("fog.toml");
+      expect(readFiles(restored)).toEqual(files);
+    });
+  },
+  ARCHIVE,
+  (released) => listArchive(released, ARCHIVE).includes(FOG_BACKUP_FILE),
 );

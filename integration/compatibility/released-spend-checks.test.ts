@@ -1,7 +1,3 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { zstdDecompressSync } from "node:zlib";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { createLedger } from "../record-release/ledger-vectors.ts";
 import {
@@ -11,20 +7,17 @@ import {
   SPEND_CHECKS_FILE,
   SPENDING_BLOCK,
   SPENT_SUBADDRESS,
-  spendChecksSchema,
   UNSPENT_SUBADDRESS,
 } from "../record-release/spend-checks.ts";
-import { describeReleases } from "./released.ts";
+import { loadStore, storeOnChainSchema } from "../record-release/store-records.ts";
+import { describeReleases, readCompressedJson } from "./released.ts";
 
 describeReleases(
   "spend checks",
   (released) => {
     test("continue at the stored block, and release only the unspent output", async () => {
-      const json = zstdDecompressSync(readFileSync(join(released, SPEND_CHECKS_FILE))).toString();
-      const { blocks, records } = spendChecksSchema.parse(JSON.parse(json));
-      const store = memoryStore();
-      for (const [name, value] of Object.entries(records))
-        await store.update(name, () => new Uint8Array(Buffer.from(value, "base64")));
+      const { blocks, records } = storeOnChainSchema.parse(readCompressedJson(released, SPEND_CHECKS_FILE));
+      const store = await loadStore(records);
 
       const reads: bigint[] = [];
       await using wallet = await openCheckingWallet(createLedger(blocks), store, (index) =>

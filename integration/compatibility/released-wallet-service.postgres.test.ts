@@ -13,10 +13,10 @@ import {
   startJsonRpc,
   startWalletService,
 } from "@mobilecoin-ts/wallet-service";
-import { afterAll, beforeAll, expect, type TestContext, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, type TestContext, test, vi } from "vitest";
 import { z } from "zod";
 import { invoiceEventsSchema, ServiceClient, withdrawalsSchema } from "../record-release/clients.ts";
-import { describeReleases, extractArchive, readExpected } from "./released.ts";
+import { describeReleases, extractArchive, PREVIOUS_RELEASE, readExpected } from "./released.ts";
 
 const ARCHIVE = "wallet-data.tar";
 const DESCRIPTION = "openrpc.json";
@@ -86,27 +86,23 @@ function membersOf({ methods, components }: OpenRpc): readonly string[] {
   ]);
 }
 
-describeReleases(
-  "JSON-RPC methods",
-  (released) => {
-    test("still exist with their parameters and results, and require nothing new", async () => {
-      const before: OpenRpc = JSON.parse(readFileSync(join(released, DESCRIPTION), "utf8"));
-      const guard = { admit: () => Promise.reject(new Error("this test calls no method")) };
-      await using server = await startJsonRpc({ guard, port: 0 });
-      const now: OpenRpc = JSON.parse(await (await fetch(`${server.url}/wallet/v2/${DESCRIPTION}`)).text());
-      const members = new Set(membersOf(now));
-      expect(membersOf(before).filter((member) => !members.has(member))).toEqual([]);
-      for (const { name, params } of before.methods) {
-        const required = now.methods
-          .find((method) => method.name === name)
-          ?.params.filter((param) => param.required);
-        const requiredBefore = params.filter((param) => param.required).map((param) => param.name);
-        expect(requiredBefore, name).toEqual(expect.arrayContaining(required!.map((param) => param.name)));
-      }
-    });
-  },
-  DESCRIPTION,
-);
+describe("the JSON-RPC methods of the previous release", () => {
+  test("still exist with their parameters and results, and require nothing new", async () => {
+    const before: OpenRpc = JSON.parse(readFileSync(join(PREVIOUS_RELEASE, DESCRIPTION), "utf8"));
+    const guard = { admit: () => Promise.reject(new Error("this test calls no method")) };
+    await using server = await startJsonRpc({ guard, port: 0 });
+    const now: OpenRpc = JSON.parse(await (await fetch(`${server.url}/wallet/v2/${DESCRIPTION}`)).text());
+    const members = new Set(membersOf(now));
+    expect(membersOf(before).filter((member) => !members.has(member))).toEqual([]);
+    for (const { name, params } of before.methods) {
+      const required = now.methods
+        .find((method) => method.name === name)
+        ?.params.filter((param) => param.required);
+      const requiredBefore = params.filter((param) => param.required).map((param) => param.name);
+      expect(requiredBefore, name).toEqual(expect.arrayContaining(required!.map((param) => param.name)));
+    }
+  });
+});
 
 describeReleases(
   "Wallet service data",

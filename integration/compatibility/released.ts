@@ -10,6 +10,9 @@ import { type Expected, expectedSchema } from "../record-release/expected.ts";
 const COMMITTED = join(import.meta.dirname, "../releases");
 const DEFAULT_EXTERNAL = join(import.meta.dirname, "../../../shared/released");
 
+/** The directory of the latest release, which alone has recorded programs and interfaces. */
+export const PREVIOUS_RELEASE = join(COMMITTED, RELEASES.at(-1)?.version ?? "");
+
 const isDirectory = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();
 
 /**
@@ -67,6 +70,10 @@ export function listArchive(release: string, archive: string): readonly string[]
   return execFileSync("tar", ["-tf", "-"], { input: readArchive(release, archive), encoding: "utf8" }).split(
     "\n",
   );
+}
+
+export function readCompressedJson(release: string, file: string): unknown {
+  return JSON.parse(zstdDecompressSync(readFileSync(join(release, file))).toString());
 }
 
 /** Returns the description of the stores in a release's `wallet-data` archive. */

@@ -110,17 +110,6 @@ describe("the client package", () => {
 
   afterAll(() => rmSync(parent, { recursive: true, force: true }));
 
-  test("marks every internal declaration as deprecated, as the combined package does", () => {
-    for (const lib of [join(app, "node_modules/@mobilecoin-ts/client/lib"), builtDirectory()]) {
-      // The declarations of bundled libraries are published unmodified.
-      const internal = globSync("**/*.d.ts", { cwd: lib, exclude: ["types/libraries"] })
-        .flatMap((path) => readFileSync(join(lib, path), "utf8").match(/\/\*\*[\s\S]*?\*\//g) ?? [])
-        .filter((comment) => comment.includes("@internal"));
-      expect(internal).not.toEqual([]);
-      expect(internal.filter((comment) => !comment.includes("@deprecated"))).toEqual([]);
-    }
-  });
-
   test("installs within its limits, and pays on the oldest Node.js version", async () => {
     expect(await payOver(network, { folder: app, node: node.oldest, packageName: CLIENT })).toBe(
       "12.5 MOB\n",

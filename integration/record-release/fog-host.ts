@@ -12,6 +12,8 @@ import { readUntil, runCommand, startServer } from "./clients.ts";
 import { MOB } from "./ledger-scenarios.ts";
 import { dumpDatabase } from "./sql-dump.ts";
 
+export const FOG_BACKUP_FILE = "fog-backup.tar";
+
 /** The schema of `fog-expected.json`, which describes the Fog's only user. */
 export const fogUserSchema = z.object({ mnemonic: z.string(), balance: z.string() });
 
@@ -31,7 +33,10 @@ export async function openFogUser(host: string, mnemonic: string, resources: Asy
   return resources.use(await openWallet({ account, network }));
 }
 
-/** Creates the devnet `chain`, the host directory `fog`, its PostgreSQL dump `fog.sql` and `fog-expected.json` in a directory. */
+/**
+ * Creates the devnet `chain`, the host directory `fog`, its backup `fog-backup.tar`, its PostgreSQL dump `fog.sql` and
+ * `fog-expected.json` in a directory.
+ */
 export async function recordFogHost(directory: string): Promise<void> {
   await using devnet = await Devnet.start(join(directory, "chain"), {
     topology: "single",
@@ -57,6 +62,7 @@ export async function recordFogHost(directory: string): Promise<void> {
 
   const user = await serveUser(host, devnet);
   writeFileSync(join(directory, "fog-expected.json"), JSON.stringify(user, null, 2));
+  await runCommand(["fog", "backup-host", join(directory, FOG_BACKUP_FILE), "--dir", host]);
   writeFileSync(join(directory, "fog.sql"), dumpDatabase(postgres.url));
 }
 

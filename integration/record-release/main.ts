@@ -1,4 +1,4 @@
-/** Records the on-chain vectors, data fixtures and bundle sizes of a release. See ../releases/README.md. */
+/** Records the fixtures of a release. See ../releases/README.md. */
 import { execFileSync } from "node:child_process";
 import { globSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -6,9 +6,12 @@ import { join } from "node:path";
 import { zstdCompressSync } from "node:zlib";
 import { measureBundles, SIZES_FILE } from "../../testkit/package/bundle-sizes.ts";
 import { buildPackages } from "../../testkit/package/installed-package.ts";
-import { recordFogHost } from "./fog-host.ts";
+import { CHAT_DRAFTS_FILE, recordChatDrafts } from "./chat-drafts.ts";
+import { FOG_BACKUP_FILE, recordFogHost } from "./fog-host.ts";
+import { recordInterfaces } from "./interfaces.ts";
 import { recordVectors, VECTORS_FILE } from "./ledger-vectors.ts";
 import { recordNetworkData } from "./network-data.ts";
+import { PROGRAMS_FILE, recordPrograms } from "./programs.ts";
 import { recordSpendChecks, SPEND_CHECKS_FILE } from "./spend-checks.ts";
 import { recordWalletData } from "./wallet-data.ts";
 
@@ -19,7 +22,10 @@ const PARTS = {
   wallets: writeWalletData,
   checks: writeSpendChecks,
   fog: writeFogHost,
+  drafts: writeChatDrafts,
   sizes: writeSizes,
+  programs: writePrograms,
+  interfaces: writeInterfaces,
 };
 if (release === undefined || !selected.every((name) => name in PARTS)) {
   console.error(`usage: main.ts DIRECTORY [${Object.keys(PARTS).join("] [")}]`);
@@ -64,17 +70,40 @@ async function writeWalletData(target: string): Promise<void> {
 }
 
 async function writeSpendChecks(target: string): Promise<void> {
-  writeFileSync(join(target, SPEND_CHECKS_FILE), zstdCompressSync(JSON.stringify(await recordSpendChecks())));
+  writeCompressedJson(join(target, SPEND_CHECKS_FILE), await recordSpendChecks());
+}
+
+async function writeChatDrafts(target: string): Promise<void> {
+  writeCompressedJson(join(target, CHAT_DRAFTS_FILE), await recordChatDrafts());
+}
+
+async function writePrograms(target: string): Promise<void> {
+  writeCompressedJson(join(target, PROGRAMS_FILE), recordPrograms());
+}
+
+async function writeInterfaces(target: string): Promise<void> {
+  for (const [name, content] of Object.entries(await recordInterfaces()))
+    writeFileSync(join(target, name), `${content}\n`);
 }
 
 async function writeFogHost(target: string): Promise<void> {
   await recordFogHost(scratch.path);
-  writeArchive(join(target, "fog-host.tar.zst"), ["chain", "fog", "fog.sql", "fog-expected.json"]);
+  writeArchive(join(target, "fog-host.tar.zst"), [
+    "chain",
+    "fog",
+    FOG_BACKUP_FILE,
+    "fog.sql",
+    "fog-expected.json",
+  ]);
 }
 
 async function writeSizes(target: string): Promise<void> {
   const sizes = await measureBundles(await buildPackages());
   writeFileSync(join(target, SIZES_FILE), `${JSON.stringify(sizes, null, 1)}\n`);
+}
+
+function writeCompressedJson(file: string, value: object): void {
+  writeFileSync(file, zstdCompressSync(JSON.stringify(value)));
 }
 
 function writeArchive(file: string, names: readonly string[]): void {

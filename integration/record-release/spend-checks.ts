@@ -6,9 +6,10 @@ import { rejects } from "node:assert/strict";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
-import { z } from "zod";
+import type { z } from "zod";
 import { ACCOUNTS, MOB } from "./ledger-scenarios.ts";
-import { blocksSchema, readBlocks } from "./ledger-vectors.ts";
+import { readBlocks } from "./ledger-vectors.ts";
+import { dumpStore, type storeOnChainSchema } from "./store-records.ts";
 
 export const SPEND_CHECKS_FILE = "spend-checks.json.zst";
 
@@ -23,11 +24,6 @@ export const FIRST_LOGGED_BLOCK = 10n;
 const BLOCK_COUNT = 12n;
 const LOGGED_KEY_IMAGES = 2048;
 const SUBADDRESSES = { from: UNSPENT_SUBADDRESS, to: SPENT_SUBADDRESS + 1n };
-
-export const spendChecksSchema = z.object({
-  blocks: blocksSchema,
-  records: z.record(z.string(), z.base64()),
-});
 
 /** Opens the wallet as a service with verified blocks does. `onRead` runs before each block is served, and may throw. */
 export function openCheckingWallet(ledger: MemoryLedger, store: Store, onRead: (index: bigint) => void) {
@@ -46,7 +42,7 @@ export function openCheckingWallet(ledger: MemoryLedger, store: Store, onRead: (
 }
 
 /** Returns a chain, and the store of a wallet that tracked two subaddresses late and has not finished their checks. */
-export async function recordSpendChecks(): Promise<z.infer<typeof spendChecksSchema>> {
+export async function recordSpendChecks(): Promise<z.infer<typeof storeOnChainSchema>> {
   const ledger = await createChain();
   const blocks = await readBlocks(ledger, 0);
   const store = memoryStore();
@@ -62,12 +58,7 @@ export async function recordSpendChecks(): Promise<z.infer<typeof spendChecksSch
   await rejects(wallet.recover());
   await wallet.close();
 
-  const records: Record<string, string> = {};
-  for (const name of await store.names("")) {
-    const bytes = await store.get(name);
-    if (bytes !== undefined) records[name] = Buffer.from(bytes).toString("base64");
-  }
-  return { blocks, records };
+  return { blocks, records: await dumpStore(store) };
 }
 
 async function createChain(): Promise<MemoryLedger> {

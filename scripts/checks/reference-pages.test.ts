@@ -5,7 +5,6 @@ import { expect, test } from "vitest";
 import { githubSlug } from "../../.vitepress/markdown.ts";
 import { root } from "../../.vitepress/pages.ts";
 import { PAGES } from "../reference/pages.ts";
-import releasedAnchors from "../reference/released-anchors.json" with { type: "json" };
 import { EVERYDAY_CALLS } from "../reference/tasks.ts";
 import { reportUndescribed } from "../reference/undescribed.ts";
 
@@ -54,26 +53,3 @@ test("no other heading takes the anchor of a method", () => {
   });
   expect(hidden).toEqual([]);
 });
-
-test.each(Object.entries(releasedAnchors))(
-  "each released anchor of %s leads to its subject",
-  (page, subjects) => {
-    const text = read(page);
-    const headings = listHeadings(text);
-    const lost = Object.entries(subjects).flatMap(([subject, anchors]) => {
-      const [name = "", member] = subject.split(/\.(.*)/);
-      const isTask = PAGES.some(({ title }) => title === subject);
-      const line =
-        text.split("\n").find((one) => one.includes(`[\`${name}\`](`) && one.startsWith("- ")) ?? "";
-      return anchors.split(" ").filter((anchor: string) => {
-        if (isTask) return !headings.includes(subject);
-        if (subject === "")
-          return !text.includes(`<a id="${anchor}">`) && !headings.map(githubSlug).includes(anchor);
-        const [, label] =
-          new RegExp(`<a id="${anchor}"></a>(?:<a [^>]*></a>)*\\[\`([^\`]+)\``).exec(line) ?? [];
-        return !label?.startsWith(member ?? name) || headings.map(githubSlug).includes(anchor);
-      });
-    });
-    expect(lost).toEqual([]);
-  },
-);

@@ -17,7 +17,6 @@ import { transform } from "esbuild";
 import { licencesOf } from "../apps/licences.ts";
 import { pageFile, WORKER_STARTER, withWorkerInside } from "./browser.ts";
 import type { Build } from "./build.ts";
-import { deprecateInternals } from "./internal-members.ts";
 import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
 import { addPrelude, builtPath as builtPathInPackage, pathTo } from "./published.ts";
 import { REACT_NATIVE_MODULES } from "./react-native.ts";
@@ -89,10 +88,7 @@ export async function compileWorkspace(
   const commit = commitOf(root);
   const sources = globSync("**/*.d.ts", { cwd: output }).map((path) => path.replace(/\.d\.ts$/, ""));
   for (const path of sources.map((source) => source.replaceAll("\\", "/")).sort()) {
-    modules.set(
-      `${builtPath(path)}.d.ts`,
-      deprecateInternals(readFileSync(join(output, `${path}.d.ts`), "utf8")),
-    );
+    modules.set(`${builtPath(path)}.d.ts`, readFileSync(join(output, `${path}.d.ts`), "utf8"));
     const file = join(root, `${path}.ts`);
     const source = (await GENERATED.get(`${path}.ts`)?.(file, target)) ?? readFileSync(file, "utf8");
     modules.set(`${builtPath(path)}.js`, await javaScriptOf(source, file, target, commit));

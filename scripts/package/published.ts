@@ -5,7 +5,6 @@ import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import type { Build } from "./build.ts";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
-import { DOC_COMMENT } from "./internal-members.ts";
 import { withLateBuiltins } from "./node-version.ts";
 import { entriesOf, isInternalEntry, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
@@ -130,6 +129,8 @@ function published(path: string, text: string, relink: Relink): string {
   const linked = relinkImports(text, relink);
   return path.endsWith(".d.ts") ? publishedDeclaration(linked) : publishedScript(path, linked);
 }
+
+const DOC_COMMENT = /\/\*\*[\s\S]*?\*\//g;
 
 function publishedDeclaration(text: string): string {
   const needsNode = GLOBALS_OF_NODE.test(text.replace(DOC_COMMENT, "")) || listImports(text).some(isBuiltin);

@@ -1,0 +1,305 @@
+/** Passes whole requests, responses and database rows to the typed client. */
+import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
+import { createIdempotencyKey, createServiceClient, type ServiceClient } from "@mobilecoin-ts/client/service";
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { txHash } from "@mobilecoin-ts/transaction";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { MOB, synced } from "../../packages/wallet/service/src/testing/test-engine.ts";
+import { API_KEY, SHOP, TestShop } from "../../packages/wallet/service/src/testing/test-shop.ts";
+
+const payee = AccountKey.random().defaultSubaddress;
+
+/** Returns the first item of a list. */
+async function readFirst<T>(items: AsyncIterable<T>): Promise<T> {
+  for await (const item of items) return item;
+  throw new Error("the list is empty");
+}
+
+/** Adds a field to every log and event in a response, as a later service may. */
+async function fetchWithNewFields(url: URL, init: RequestInit): Promise<Response> {
+  const response = await fetch(url, init);
+  return new Response((await response.text()).replace(/"(output_txos|payees)":/g, '"payee_count":"1",$&'), {
+    status: response.status,
+    headers: { "content-type": response.headers.get("content-type") ?? "" },
+  });
+}
+
+/** Returns the responses of release 0.6, whose cancellations accept no unknown name and only one identifier. */
+async function fetchFromRelease6(url: URL, init: RequestInit): Promise<Response> {
+  const { method, params } = JSON.parse(String(init.body));
+  if (method === "version") return Response.json({ result: { string: "0.6.0" } });
+  const own = /^(account_id|idempotency_key|transaction_log_id|final|dry_run|max_fee_value)$/;
+  const isValid =
+    Object.keys(params).every((name) => own.test(name)) &&
+    !(params.transaction_log_id && params.idempotency_key);
+  // The current service rejects a cancellation without an identifier with the same code.
+  const rejected = JSON.stringify({
+    jsonrpc: "2.0",
+    id: "1",
+    method,
+    params: { account_id: params.account_id },
+  });
+  return fetch(url, method !== "cancel_transaction" || isValid ? init : { ...init, body: rejected });
+}
+
+/** The columns of an exchange's own table that cannot restrict a cancellation or a lookup. */
+const COLUMNS = Object.fromEntries(
+  `currency fee asset token network_fee withdrawal_fee to value account account_no expires_at retry_after max_attempts
+  block balance_after min_confirmations from_address`
+    .split(/\s+/)
+    .map((name) => [name, "7"]),
+);
+
+const RESTRICTIONS = [
+  { dryRun: true },
+  { dry_rnu: true },
+  { simulate: true },
+  { submit: false },
+  { maxFeeValue: "1" },
+  { fee_cap: "1" },
+  { is_final: true },
+  { options: { dry_run: true } },
+];
+
+describe("the typed client", () => {
+  let shop: TestShop;
+  let service: ServiceClient;
+
+  beforeEach(async () => {
+    shop = await TestShop.open();
+    // With an index limit, the account can assign an address by its index.
+    await shop.engine.removeAccount(shop.accountId);
+    await shop.engine.importAccount({ accountKey: SHOP }, { subaddressIndexLimit: 20n });
+    shop.ledger.fund(payee, Array<bigint>(40).fill(1n));
+    shop.ledger.fund(SHOP.defaultSubaddress, [5n * MOB, 5n * MOB]);
+    await synced(shop.engine, shop.ledger);
+    service = createServiceClient({ url: shop.served.url, apiKey: API_KEY, fetch: fetchWithNewFields });
+  });
+  afterEach(() => shop?.[Symbol.asyncDispose]());
+
+  const createSweep = () => ({
+    account_id: shop.accountId,
+    idempotency_key: createIdempotencyKey(),
+    recipient_public_address: encodePrintable({ kind: "publicAddress", address: payee }),
+  });
+  const createRequest = () => ({ ...createSweep(), amount: "1 MOB", comment: "order 7" });
+
+  async function waitForEvent(key: string) {
+    const find = async () =>
+      (await Array.fromAsync(service.withdrawals.events())).find((event) => event.idempotency_key === key);
+    await expect.poll(find, { timeout: 20_000 }).toBeDefined();
+    return (await find()) ?? expect.unreachable();
+  }
+
+  test("pays a stored row once, and finds it by its request, log or event", async () => {
+    const { withdrawals } = service;
+    const request = createRequest();
+    const row = { ...request, id: 7, status: "new", direction: "out", customer_id: "c-1" };
+    const log = await withdrawals.create(row);
+    const event = await waitForEvent(row.idempotency_key);
+    const paid = { id: log.id, outcome: "paid" };
+    for (const whole of [row, log, event, { ...row, ...log }]) {
+      expect(await withdrawals.get(whole)).toMatchObject(paid);
+      expect(await withdrawals.create({ ...row, ...whole, amount: row.amount })).toMatchObject(paid);
+    }
+    for (const whole of [request, await withdrawals.get(log), event])
+      expect(await Array.fromAsync(withdrawals.list(whole))).toMatchObject([paid]);
+    expect(await withdrawals.cancel(event)).toMatchObject({ outcome: "paid" });
+  });
+
+  test.for(["request", "log", "row", "key"] as const)(
+    "cancels a pending withdrawal by its %s",
+    async (kind) => {
+      const { withdrawals } = service;
+      const { public_address_b58 } = await service.addresses.assign({
+        account_id: shop.accountId,
+        subaddress_index: 3,
+      });
+      const request = { ...createRequest(), fee_token_id: "0", payment_request_id: "7" };
+      const { account_id, idempotency_key } = request;
+      shop.ledger.fate = "forgotten";
+      const log = await withdrawals.create(request);
+      const whole = {
+        request: { ...request, spend_subaddress: public_address_b58 },
+        log,
+        row: { ...request, status: log.status, fee_amount: log.fee_amount, customer_id: "c-1" },
+        key: { account_id, idempotency_key, reason: "fraud" },
+      }[kind];
+      const paying = txHash(shop.ledger.proposed[0] ?? expect.unreachable());
+      const findCancellation = () => shop.ledger.proposed.find((tx) => !equalBytes(txHash(tx), paying));
+      for (const option of [{ dryRun: true }, { max_fee: "1" }, { is_final: true }, { simulate: true }])
+        await expect(withdrawals.cancel({ ...whole, ...option })).rejects.toMatchObject({
+          code: "InvalidParams",
+        });
+      await withdrawals.cancel({ ...whole, dry_run: true });
+      expect(await withdrawals.get(log)).toMatchObject({ is_cancel_requested: false });
+
+      // The network resumes once the payment is stopped, so that only the cancellation can land.
+      const resume = async () => {
+        await expect
+          .poll(() => withdrawals.get(log), { timeout: 20_000 })
+          .toMatchObject({ is_cancel_requested: true });
+        await expect.poll(findCancellation, { timeout: 20_000 }).toBeDefined();
+        shop.ledger.fate = "appended";
+        await shop.ledger.propose(findCancellation() ?? expect.unreachable());
+      };
+      await Promise.all([withdrawals.cancel(whole), resume()]);
+      await expect
+        .poll(() => withdrawals.cancel(whole), { timeout: 20_000 })
+        .toMatchObject({ outcome: "unpaid" });
+    },
+  );
+
+  async function expectCancelsByRow({ withdrawals }: ServiceClient) {
+    const request = createRequest();
+    const { account_id, idempotency_key, amount, recipient_public_address: address } = request;
+    const log = await withdrawals.create(request);
+    const event = await waitForEvent(idempotency_key);
+    for (const row of [
+      { ...request, ...COLUMNS },
+      { account_id, idempotency_key, amount, address },
+      { ...log, spend_subaddress: address, fee_token_id: "0" },
+      { ...request, transaction_log_id: log.id },
+      event,
+    ]) {
+      expect(await withdrawals.cancel(row)).toMatchObject({ transaction_log: { id: log.id } });
+      expect(await withdrawals.get(row)).toMatchObject({ id: log.id });
+      for (const option of RESTRICTIONS)
+        await expect(withdrawals.cancel({ ...row, ...option })).rejects.toMatchObject({
+          code: "InvalidParams",
+        });
+    }
+    await expect(
+      withdrawals.cancel({ ...createRequest(), transaction_log_id: log.id }),
+    ).rejects.toMatchObject({ code: "InvalidParams" });
+  }
+
+  test("cancels and finds a withdrawal by a database row, but rejects a restriction in it", () =>
+    expectCancelsByRow(service));
+
+  test("pays a row with bookkeeping columns, but not one that could restrict the payment", async () => {
+    const request = createRequest();
+    for (const name of ["currency", "token_id", "fee_amount", "account", "to", "expires_at", "send_after"])
+      await expect(service.withdrawals.create({ ...request, [name]: "7" })).rejects.toMatchObject({
+        code: "InvalidParams",
+      });
+    const columns = {
+      retry_after: 1,
+      max_attempts: 3,
+      block: 9,
+      balance_after: 1,
+      account_no: 7,
+      to: request.recipient_public_address,
+    };
+    expect(await service.withdrawals.create({ ...request, ...columns })).toHaveProperty("id");
+  });
+
+  test("cancels by a database row on a 0.6 service", () =>
+    expectCancelsByRow(
+      createServiceClient({ url: shop.served.url, apiKey: API_KEY, fetch: fetchFromRelease6 }),
+    ));
+
+  test("settles a database row", async () => {
+    const { settle } = service.withdrawals;
+    const row = { ...createRequest(), id: 3, status: "open" };
+    for (const option of [...RESTRICTIONS, { dry_run: true }, { cancel: true }])
+      await expect(settle({ ...row, ...option }, { cancel: true })).rejects.toThrow(TypeError);
+    expect(await settle({ ...row, ...COLUMNS }, { cancel: true, pollInterval: 20 })).toMatchObject({
+      status: "cancelled",
+    });
+    const other = { ...row, ...createRequest() };
+    expect(await settle(other, { pollInterval: 20 })).toMatchObject({ status: "paid" });
+  });
+
+  test("continues to settle after a rejected cancellation", async () => {
+    const request = createRequest();
+    const settling = service.withdrawals.settle(request, { pollInterval: 20 });
+    await Promise.all(
+      RESTRICTIONS.map((option) =>
+        expect(service.withdrawals.cancel({ ...request, ...option })).rejects.toThrow(),
+      ),
+    );
+    expect(await settling).toMatchObject({ status: "paid" });
+  });
+
+  test("plain JSON-RPC reads accept whole objects, but no unsupported filter", async () => {
+    const request = createRequest();
+    const log = await service.withdrawals.create(request);
+    const event = await waitForEvent(request.idempotency_key);
+    const address = await service.addresses.assign({ account_id: shop.accountId, subaddress_index: 7 });
+    const deposit = await readFirst(service.deposits.list());
+    const invoice = await service.invoices.create(shop.terms("order-7"));
+    const findError = async (method: string, params: object) =>
+      (await shop.call("/wallet/v2", { jsonrpc: "2.0", id: 1, method, params })).body.error?.data.code;
+    const stored = { ...request, amount: { value: "1", token_id: "0" } };
+    for (const [method, objects] of Object.entries({
+      get_account_status: [stored, log, event, address, deposit, invoice],
+      get_txo: [deposit],
+      get_confirmations: [event],
+      get_address: [address],
+      get_txos: [stored, address, deposit],
+    }))
+      for (const whole of objects) expect.soft(await findError(method, whole), method).toBeUndefined();
+    const { metadata: _, ...filter } = address;
+    for (const params of [filter, { ...stored, subaddress_index: "7" }, { ...deposit, unspent: true }])
+      expect(await findError("get_txos", params)).toBe("InvalidParams");
+    expect(await findError("get_account_status", { account_id: shop.accountId, token_id: "1" })).toBe(
+      "InvalidParams",
+    );
+  });
+
+  test("passes addresses, deposits and invoices back whole", async () => {
+    const { addresses, deposits, invoices, withdrawals } = service;
+    const address = await addresses.assign({
+      account_id: shop.accountId,
+      metadata: "customer 7",
+      subaddress_index: 7,
+    });
+    expect(await addresses.assign(address)).toEqual(address);
+    await shop.pay(address, [MOB]);
+    const deposit = (await Array.fromAsync(deposits.list())).at(-1) ?? expect.unreachable();
+    expect(await addresses.assign({ ...deposit, metadata: address.metadata })).toEqual(address);
+
+    const invoice = await invoices.create(shop.terms("order-7"));
+    expect(await readFirst(invoices.list({ state: "open" }))).toEqual(await invoices.get(invoice.id));
+    for (const whole of [address, deposit, invoice])
+      expect(await Array.fromAsync(addresses.list(whole))).toContainEqual(address);
+    await expect(withdrawals.get(invoice)).rejects.toMatchObject({ code: "TransactionLogNotFound" });
+    await shop.pay(invoice, [1n]);
+    await expect.poll(() => readFirst(invoices.events())).toMatchObject({ invoice: { id: invoice.id } });
+    expect(await invoices.cancel(invoice.id)).toMatchObject({ state: "partly_paid" });
+  });
+
+  test("manages accounts and webhooks, and reads statements", async () => {
+    const { accounts, statements, webhooks } = service;
+    const account = await accounts.create({ name: "second" });
+    const row = { ...account, mnemonic: generateMnemonic(), status: "active" };
+    expect(await accounts.import(row)).toMatchObject({ name: "second" });
+    expect(await Array.fromAsync(accounts.list())).toHaveLength(3);
+    expect(await accounts.get(account.id)).toMatchObject({ account: { id: account.id } });
+
+    await synced(shop.engine, shop.ledger);
+    const query = { account_id: shop.accountId };
+    expect((await statements.get(query)).movements).not.toEqual([]);
+    expect(await new Response(await statements.csv(query)).text()).toContain("MOB");
+
+    // No approval is requested here, so nothing is delivered.
+    const { webhook } = await webhooks.create({
+      url: shop.served.url,
+      topic: "approvals",
+      allow_private: true,
+    });
+    const { redirects: _, ...settings } = webhook;
+    expect(await webhooks.create({ ...settings, url: `${webhook.url}?2` })).toHaveProperty("secret");
+  });
+
+  test("sweeps, and identifies the sweep by its request, but cannot sweep with a payment's request", async () => {
+    const { withdrawals } = service;
+    await expect(withdrawals.sweep(createRequest())).rejects.toMatchObject({ code: "InvalidParams" });
+    const request = { ...createSweep(), token_id: 0, reserve_value: MOB, max_fee_value: MOB };
+    const { id } = await withdrawals.sweep(request);
+    await waitForEvent(request.idempotency_key);
+    expect(await withdrawals.get(request)).toMatchObject({ id });
+    expect(await withdrawals.cancel(request)).toMatchObject({ outcome: "paid" });
+  });
+});

@@ -1,0 +1,141 @@
+/** Assembles the documentation's examples into programs, and runs them against a devnet. */
+import { execFile } from "node:child_process";
+import { copyFileSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { promisify } from "node:util";
+import { z } from "zod";
+import { packagesOf } from "../../scripts/checks/layers.ts";
+import { createScratchDirectory } from "../../scripts/release/type-program.ts";
+import { pointAtDevnet } from "../package/quick-start.ts";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+
+const NATIVE_LIBRARIES = new URL(
+  "../../packages/wallet/sdk/src/react-native/testing/install-libraries.ts",
+  import.meta.url,
+);
+
+export const TUTORIAL = "packages/wallet/sdk/README.md";
+export const TUTORIAL_INSERTION_POINT = "// Add the next steps above this line.";
+
+export const programSchema = z.object({
+  /** The page's path, followed by the example's position if the page has several programs. */
+  name: z.string(),
+  code: z.string(),
+  /** The lines that the program's comments promise that it prints. */
+  output: z.array(z.string()),
+});
+
+export type Program = z.infer<typeof programSchema>;
+
+const outcomesSchema = z.array(z.object({ failure: z.string().optional(), printed: z.array(z.string()) }));
+
+/** The guides whose examples form one program, with the wallets that they leave open. */
+const GUIDES = [
+  ...["receive", "send", "gifts"].map((name) => ({
+    pages: [`docs/sdk/${name}.md`],
+    wallets: ["shop", "customer"],
+  })),
+  ...["bot", "chat", "history"].map((name) => ({ pages: [`docs/sdk/${name}.md`], wallets: [] })),
+  { pages: ["docs/sdk/react-native.md", "docs/reference/react-native.md"], wallets: ["wallet"] },
+];
+
+/** The pages whose examples are independent programs. */
+const INDEPENDENT_PAGES = [
+  ...["browser", "ledger", "large-wallets", "offline-signing", "recover", "release", "testing"].map(
+    (name) => `docs/sdk/${name}.md`,
+  ),
+  ...["low-level-wallet", "networks", "payments", "wallets"].map((name) => `docs/reference/${name}.md`),
+];
+
+/** Returns a page's code blocks whose language matches a pattern, in order. */
+export function readCodeBlocks(page: string, language = "ts"): string[] {
+  const text = readFileSync(join(root, page), "utf8");
+  const blocks = text.matchAll(new RegExp(`\`\`\`(?:${language})\\n(.*?)\`\`\``, "gs"));
+  return Array.from(blocks, ([, code = ""]) => code);
+}
+
+/** Returns the programs in the guides and in the packages' READMEs, except for the tutorial. Throws if a page has none. */
+export function listPrograms(): Program[] {
+  const readmes = packagesOf(root)
+    .filter(({ layer, name }) => layer !== "apps" && name !== "sdk")
+    .flatMap(({ name, folder }) =>
+      // In the other READMEs, comments are only explanations.
+      splitPage(`${folder}/README.md`, name === "client" || name === "devnet"),
+    );
+  const guides = GUIDES.map(({ pages, wallets }) => {
+    const cleanup = wallets.map((wallet) => `await ${wallet}.close();`);
+    return createProgram(pages.join(" "), [...pages.flatMap(requireExamples), ...cleanup].join("\n"));
+  });
+  return [...readmes, ...guides, ...INDEPENDENT_PAGES.flatMap((page) => splitPage(page))];
+}
+
+export function createProgram(name: string, code: string, promisesOutput = true): Program {
+  const promised = Array.from(code.matchAll(/console\.log\(.*\/\/ (.+)$/gm), ([, line = ""]) => line);
+  return { name, code, output: promisesOutput ? promised : [] };
+}
+
+function splitPage(page: string, promisesOutput = true): Program[] {
+  return requireExamples(page).map((code, index) =>
+    createProgram(`${page} ${index + 1}`, code, promisesOutput),
+  );
+}
+
+function requireExamples(page: string): string[] {
+  const examples = readCodeBlocks(page);
+  if (examples.length === 0) throw new Error(`${page} has no TypeScript example`);
+  return examples;
+}
+
+/** Makes a program that imports the full package use the workspace's packages, which have the same entry points. */
+export function linkToWorkspace(code: string): string {
+  return code.replaceAll('"mobilecoin-ts/', '"@mobilecoin-ts/');
+}
+
+/**
+ * Runs programs in order in one process, because most take longer to start than to run.
+ *
+ * @param url The URL of the devnet's network description.
+ * @returns The reason why each failing program failed, by name.
+ * @throws Error if the process does not exit cleanly.
+ */
+export async function runPrograms(programs: readonly Program[], url: string): Promise<Map<string, string>> {
+  using sources = createScratchDirectory(root);
+  using cwd = mkdtempDisposableSync(join(tmpdir(), "examples-"));
+  copyFileSync(join(root, "package.json"), join(cwd.path, "package.json"));
+  const urls = programs.map(({ code }, index) => {
+    const setup = code.includes('/react-native"') ? `import "${NATIVE_LIBRARIES}";` : "";
+    const onNetwork = pointAtDevnet(linkToWorkspace(code), url)
+      .replaceAll("http://localhost:3100", new URL(url).origin)
+      .replaceAll("http://127.0.0.1:3101", new URL(url).origin);
+    const file = join(sources.path, `${index}.ts`);
+    writeFileSync(file, setup + onNetwork);
+    return pathToFileURL(file).href;
+  });
+
+  const runner = `
+    import { writeFileSync } from "node:fs";
+    import { format } from "node:util";
+    const outcomes = [];
+    for (const url of ${JSON.stringify(urls)}) {
+      const outcome = { printed: [] };
+      outcomes.push(outcome);
+      console.log = (...values) => outcome.printed.push(format(...values));
+      await import(url).catch((error) => { outcome.failure = error?.stack ?? String(error); });
+    }
+    writeFileSync("outcomes.json", JSON.stringify(outcomes));`;
+  await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", runner], { cwd: cwd.path });
+  const outcomes = outcomesSchema.parse(JSON.parse(readFileSync(join(cwd.path, "outcomes.json"), "utf8")));
+
+  const failures = new Map<string, string>();
+  for (const [index, { name, output }] of programs.entries()) {
+    const { failure, printed = [] } = outcomes[index] ?? { failure: "the program did not run" };
+    const missing = output.filter((line) => !printed.includes(line));
+    if (failure !== undefined) failures.set(name, failure);
+    else if (missing.length > 0)
+      failures.set(name, `expected ${JSON.stringify(missing)} in the output ${JSON.stringify(printed)}`);
+  }
+  return failures;
+}
