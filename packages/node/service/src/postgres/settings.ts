@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { isIP, isIPv6 } from "node:net";
 import { homedir, userInfo } from "node:os";
 import { join } from "node:path";
-import { parseConnectionString } from "./connection-string.ts";
+import { parseConnectionString, requireNoCredentials } from "./connection-string.ts";
 import { invalidUrl } from "./error.ts";
 
 /** The supported parameters and their environment variables. */
@@ -47,15 +47,15 @@ const IGNORED = new Set([
   "sslcompression",
 ]);
 
-/** The variables of unsupported parameters that libpq would use to choose or authenticate a server. */
-const UNSUPPORTED_VARIABLES = [
-  "PGSERVICE",
-  "PGREQUIREAUTH",
-  "PGREQUIREPEER",
-  "PGREQUIRESSL",
-  "PGSSLCERTMODE",
-  "PGSSLCRLDIR",
-];
+/** The unsupported parameters that libpq would use to choose or authenticate a server, and their variables. */
+const UNSUPPORTED = {
+  service: "PGSERVICE",
+  require_auth: "PGREQUIREAUTH",
+  requirepeer: "PGREQUIREPEER",
+  requiressl: "PGREQUIRESSL",
+  sslcertmode: "PGSSLCERTMODE",
+  sslcrldir: "PGSSLCRLDIR",
+} as const;
 
 const SSL_MODES = ["disable", "allow", "prefer", "require", "verify-ca", "verify-full"] as const;
 const TLS_VERSIONS = ["TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3"] as const;
@@ -111,13 +111,13 @@ class Parameters {
   constructor(url: string, env: Environment) {
     this.#values = parseConnectionString(url);
     this.#env = env;
-    const unsupported =
-      [...this.#values.keys()].find(
-        (keyword) => !Object.hasOwn(VARIABLES, keyword) && !IGNORED.has(keyword),
-      ) ?? UNSUPPORTED_VARIABLES.find((variable) => env[variable]);
+    const unknown = [...this.#values.keys()].find(
+      (keyword) => !Object.hasOwn(VARIABLES, keyword) && !IGNORED.has(keyword),
+    );
+    const unsupported = unknown ?? Object.values(UNSUPPORTED).find((variable) => env[variable]);
     if (unsupported !== undefined) {
-      // If an "@" follows the name, the name may be part of a password that was not percent-encoded.
-      const isSafe = /^\w+$/.test(unsupported) && !url.split(unsupported).slice(1).join().includes("@");
+      // A name that libpq does not define may be part of a password that was not quoted or percent-encoded.
+      const isSafe = unknown === undefined || Object.hasOwn(UNSUPPORTED, unknown);
       const name = isSafe ? `"${unsupported}"` : "one of the parameters";
       throw invalidUrl(
         `${name} is not supported; see docs/operators/postgresql.md for the supported parameters`,
@@ -162,7 +162,9 @@ class Parameters {
 
   #raw(keyword: Keyword): string | undefined {
     const variable = VARIABLES[keyword];
-    return this.#values.get(keyword) ?? (variable === undefined ? undefined : this.#env[variable]);
+    const value = this.#values.get(keyword) ?? (variable === undefined ? undefined : this.#env[variable]);
+    if (value !== undefined) requireNoCredentials(keyword, value);
+    return value;
   }
 }
 
