@@ -1,5 +1,7 @@
+import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type Command, Option } from "commander";
 import { z } from "zod";
+import { CliError } from "../../core/cli-error.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
 import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { addServiceCall, callService, type RunningServiceOptions } from "./service-client.ts";
@@ -17,6 +19,7 @@ interface NewWebhookOptions extends RunningServiceOptions {
   readonly topic: string;
   readonly allowPrivate?: boolean;
   readonly redirects: number;
+  readonly headersFile?: string;
   readonly all?: boolean;
   readonly after?: string;
 }
@@ -61,6 +64,10 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
     )
     .option("--allow-private", "allow a receiver on a private network or on this machine")
     .option("--redirects <n>", "maximum number of redirects to follow", parseWholeNumber(0, 10), 0)
+    .option(
+      "--headers-file <file>",
+      'file with the headers that the receiver requires, one "Name: value" on each line',
+    )
     .option("--all", "send all past events as well as new ones")
     .addOption(
       new Option(
@@ -71,13 +78,14 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
     .action(
       async (
         url: string,
-        { topic, allowPrivate = false, redirects, all, after, ...options }: NewWebhookOptions,
+        { topic, allowPrivate = false, redirects, headersFile, all, after, ...options }: NewWebhookOptions,
       ) => {
         const { secret } = await callService<{ readonly secret: string }>(options, "POST webhooks", {
           url,
           topic,
           redirects,
           allow_private: allowPrivate,
+          headers: headersFile === undefined ? undefined : readHeaders(headersFile),
           after: all === true ? "" : after,
         });
         printLine(terminal, secret);
@@ -122,6 +130,23 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
       );
     },
   );
+}
+
+/** Reads a file of headers. Errors quote neither its text nor its path, in whose place a header may have been pasted. */
+function readHeaders(path: string): Record<string, string> {
+  const reject = (problem: string) => new CliError(`--headers-file ${problem}`, { exitCode: 2 });
+  const lines = readTextFile(path, { name: "--headers-file" }).split("\n");
+  const headers = new Map<string, string>();
+  for (const [i, line] of lines.entries()) {
+    if (line.trim() === "") continue;
+    const [, name, value] = /^([^:]+):(.*)$/s.exec(line.trim()) ?? [];
+    if (name === undefined || value === undefined)
+      throw reject(`must have "Name: value" on each line, but line ${i + 1} does not`);
+    if (headers.has(name)) throw reject(`must have each name once, but line ${i + 1} repeats one`);
+    headers.set(name, value.trim());
+  }
+  if (headers.size === 0) throw reject("must have at least one header, but the file is empty");
+  return Object.fromEntries(headers);
 }
 
 function stateOf({ is_stopped: isStopped, last_failure: failure }: Listed["progress"]): string {

@@ -1241,6 +1241,8 @@ export interface Routes {
       name: string;
       /**
        * The key's permissions. `read`: queries and feeds. `build`: building signed transactions, which can spend funds, assigning addresses, creating invoices and changing account settings. `submit`: paying and cancelling. `export`: creating, importing, exporting and removing accounts. `approve`: approving the payments of other keys. `manage`: API keys, webhooks and the audit log. `invoices`: only the invoice routes.
+       *
+       * @maxItems 32
        */
       scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage" | "invoices")[];
       /**
@@ -1305,6 +1307,8 @@ export interface Routes {
         name: string;
         /**
          * The key's permissions. `read`: queries and feeds. `build`: building signed transactions, which can spend funds, assigning addresses, creating invoices and changing account settings. `submit`: paying and cancelling. `export`: creating, importing, exporting and removing accounts. `approve`: approving the payments of other keys. `manage`: API keys, webhooks and the audit log. `invoices`: only the invoice routes.
+         *
+         * @maxItems 32
          */
         scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage" | "invoices")[];
         /**
@@ -1435,6 +1439,12 @@ export interface Routes {
        * The maximum number of redirects (307, 308) to follow, up to 10. Default: 0.
        */
       redirects?: number;
+      /**
+       * Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, and cannot be retrieved later.
+       */
+      headers?: {
+        [k: string]: string;
+      } | null;
       /**
        * The cursor to start after, or an empty string for all events. By default, only future events are sent.
        */

@@ -37,6 +37,16 @@ export function requireKey({ idempotency_key: key }: WithdrawalId): void {
   );
 }
 
+/** Checks a webhook's headers. @throws TypeError if JSON would lose one, as it does with `Headers` or an unset variable. */
+export function requirePlainHeaders(headers: object | null | undefined): void {
+  if (headers === undefined || headers === null) return;
+  const isPlain = Object.prototype.toString.call(headers) === "[object Object]";
+  if (isPlain && Object.values(headers).every((value) => typeof value === "string")) return;
+  throw new TypeError(
+    'expected headers to be a plain object of strings, such as { authorization: "Bearer …" }',
+  );
+}
+
 /** Converts an amount to the service's format. @throws SdkError if a string cannot be parsed. */
 export function toAmountJson(amount: ServiceAmount): Invoice["amount"] {
   const parsed = typeof amount === "object" ? amount : parseAmount(String(amount));

@@ -807,10 +807,10 @@ export interface ServiceClient {
      *
      * It calls `POST /webhooks`, and needs the `manage` scope.
      *
-     * @param params The receiver, the topic and the first event to send.
+     * @param params The receiver, any headers that it requires, the topic and the first event to send.
      * @param options An optional `signal` that stops waiting for the response.
      * @returns The webhook and its secret, which cannot be retrieved later.
-     * @throws `InvalidArgument` if the URL is not acceptable.
+     * @throws `InvalidArgument` if the URL or a header is not acceptable.
      * @throws `UnknownCursor` if the feed cannot resume from `after`, and `redeliver` is not set.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example

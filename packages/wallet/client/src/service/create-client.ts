@@ -1,4 +1,4 @@
-import { addPage, toAmountJson } from "./arguments.ts";
+import { addPage, requirePlainHeaders, toAmountJson } from "./arguments.ts";
 import type { ServiceClient } from "./client-types.ts";
 import { followFeed, listFeed } from "./feeds.ts";
 import { pageByCursor, pageByOffset } from "./paging.ts";
@@ -63,8 +63,10 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
       csv: (params, call) => api.download("GET /statement", { ...params, format: "csv" }, call),
     },
     webhooks: {
-      create: (params, call) =>
-        api.route("POST /webhooks", params, "secret", { ...call, isRepeatable: false }),
+      async create(params, call) {
+        requirePlainHeaders(params.headers);
+        return api.route("POST /webhooks", params, "secret", { ...call, isRepeatable: false });
+      },
     },
   };
 }

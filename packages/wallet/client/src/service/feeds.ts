@@ -2,6 +2,7 @@ import { addPage, splitDepositQuery } from "./arguments.ts";
 import type { DepositQuery, Feed, FeedEvents, FeedPosition } from "./client-types.ts";
 import { pageByCursor, type ReadPage } from "./paging.ts";
 import { isTransient, type PollOptions, waitToPoll } from "./polling.ts";
+import { rejectOptions } from "./reject-options.ts";
 import type { RequestOptions, Transport } from "./transport.ts";
 
 type OpenFeed<Event> = (api: Transport, query: DepositQuery, call?: RequestOptions) => ReadPage<Event>;
@@ -44,6 +45,7 @@ export async function* followFeed<Name extends Feed>(
 ): AsyncGenerator<FeedEvents[Name]> {
   if (!Object.hasOwn(FEEDS, feed))
     throw new TypeError(`expected the feed to be one of ${Object.keys(FEEDS).join(", ")}, got ${feed}`);
+  rejectOptions(query, /^(signal|onRetry|pollInterval)$/, "pass it in the third argument");
   const read = FEEDS[feed](api, addPage(query, { redeliver: query.redeliver ?? true }), options);
   const readWithRetries: typeof read = async (page) => {
     for (let round = 1; ; round++) {

@@ -2,6 +2,7 @@ import { type Clock, createSteadyClock, growingPause, pause, type SteadyClock } 
 import type { Logger } from "@mobilecoin-ts/service";
 import type { StoredValue } from "../../../storage/stored-value.ts";
 import type { FeedItem, FeedSource } from "../feeds/feed-source.ts";
+import type { CustomHeaders } from "./custom-headers.ts";
 import { postTo, RejectedMessage } from "./post.ts";
 import { signWebhook } from "./signature.ts";
 import type { Progress, StoredWebhook } from "./webhook.ts";
@@ -14,6 +15,7 @@ const GIVE_UP_MS = 5 * 86_400_000;
 
 export interface DeliveryOptions {
   readonly webhook: StoredWebhook;
+  readonly headers: CustomHeaders | undefined;
   readonly source: FeedSource;
   readonly stored: StoredValue<Progress>;
   readonly progress: Progress;
@@ -87,7 +89,7 @@ export class Delivery {
     const overlapping = this.webhook.oldSecrets.filter(({ expiresAt }) => expiresAt > now);
     const secrets = [this.webhook, ...overlapping].map(({ secret }) => secret);
     const headers = signWebhook(secrets, id, Math.floor(now / 1000), json);
-    await postTo(this.webhook, { ...headers }, json, signal);
+    await postTo(this.webhook, { ...headers }, json, signal, this.#options.headers);
     await this.#store({ ...startingAfter(cursor), deliveredAt: this.#clock.timestamp() });
     this.#retry = undefined;
   }

@@ -4,6 +4,7 @@ import { isIP } from "node:net";
 import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { getActiveProxy } from "@mobilecoin-ts/service/client";
+import type { CustomHeaders } from "./custom-headers.ts";
 import { isPrivateAddress, privateAddress, publicLookup } from "./public-lookup.ts";
 import type { Webhook } from "./webhook.ts";
 
@@ -33,6 +34,7 @@ export class RejectedMessage extends Error {
 /**
  * Posts a message to a webhook, honoring the webhook's settings for redirects and private networks.
  *
+ * @param credentials Further headers, which are sent until a redirect leaves the origin of the webhook's URL.
  * @throws Error if the message was not accepted. The error states the reason, but never includes the response body.
  */
 export async function postTo(
@@ -40,16 +42,21 @@ export async function postTo(
   headers: Readonly<Record<string, string>>,
   body: string,
   signal: AbortSignal,
+  credentials: CustomHeaders = new Map(),
 ): Promise<void> {
   let target = new URL(url);
+  let sent = { ...Object.fromEntries(credentials), ...headers };
   for (let left = redirects; ; left--) {
-    const reply = await post(target, allowPrivate, headers, body, signal);
+    const reply = await post(target, allowPrivate, sent, body, signal);
     const { status, location } = reply;
     if (status >= 200 && status < 300) return;
     if (!REDIRECT_STATUSES.has(status) || location === undefined) throw new RejectedMessage(reply);
     if (left === 0)
       throw new Error(`the receiver redirected (status ${status}) more often than the webhook allows`);
-    target = requireWebUrl(new URL(location, target));
+    const next = requireWebUrl(new URL(location, target));
+    // Another origin must not get the credentials, nor choose a path that gets them by redirecting back.
+    if (next.origin !== target.origin) sent = headers;
+    target = next;
   }
 }
 
@@ -98,11 +105,11 @@ function post(
     const request = send(url, {
       method: "POST",
       headers: {
+        ...headers,
         // Common firewalls reject a request without this header.
         "user-agent": `mobilecoin-ts/${VERSION}`,
         "content-type": "application/json",
         "content-length": Buffer.byteLength(body),
-        ...headers,
       },
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
       ...(allowPrivate ? {} : { lookup: publicLookup }),

@@ -3,6 +3,7 @@ import * as about from "../../shared/values/descriptions.ts";
 import { bool, described, integer, listOf, nullable, object, text } from "../../shared/values/results.ts";
 import { progressJson, webhookJson } from "../record-json.ts";
 import { defineRoute } from "../route.ts";
+import { customHeaders } from "./custom-headers.ts";
 import { MAX_REDIRECTS, TOPICS } from "./webhook.ts";
 
 const DAY_SECONDS = 86_400;
@@ -46,6 +47,11 @@ export const WEBHOOK_ROUTES = [
       topic: z.enum(TOPICS).describe(about.topic),
       allow_private: z.boolean().default(false).describe(about.allowPrivate),
       redirects: z.uint32().default(0).describe(about.redirects),
+      headers: customHeaders
+        .nullish()
+        .describe(
+          "Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, and cannot be retrieved later.",
+        ),
       after: z
         .string()
         .nullish()
@@ -68,6 +74,7 @@ export const WEBHOOK_ROUTES = [
         topic: body.topic,
         allowPrivate: body.allow_private,
         redirects: Math.min(body.redirects, MAX_REDIRECTS),
+        headers: body.headers ?? undefined,
         after: body.after ?? undefined,
         redeliver: body.redeliver ?? undefined,
       });

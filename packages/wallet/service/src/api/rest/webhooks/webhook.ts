@@ -10,6 +10,7 @@ import {
   withDefault,
 } from "@mobilecoin-ts/documents";
 import { milliseconds, oneOf, shortText } from "../../../model/shapes.ts";
+import type { CustomHeaders } from "./custom-headers.ts";
 
 /** The webhook topics. `accounts` is full-service's format, which reports only which accounts have received funds. */
 export const TOPICS = ["deposits", "withdrawals", "invoices", "approvals", "accounts"] as const;
@@ -27,9 +28,11 @@ export interface WebhookSettings {
   readonly after: string | undefined;
   /** Whether to send all events again, with their original ids, if the feed cannot resume exactly from `after`. */
   readonly redeliver?: boolean | undefined;
+  /** The headers to send to the origin of `url`. They are secrets, so a `Webhook` does not have them. */
+  readonly headers?: CustomHeaders | undefined;
 }
 
-export interface Webhook extends Omit<WebhookSettings, "after" | "redeliver"> {
+export interface Webhook extends Omit<WebhookSettings, "after" | "redeliver" | "headers"> {
   readonly id: string;
   /** The creation time, in milliseconds since the Unix epoch. */
   readonly createdAt: number;

@@ -9,6 +9,7 @@ import { StoredValue } from "../../../storage/stored-value.ts";
 import { eventually } from "../../../testing/eventually.ts";
 import { depositOf, ScriptedEngine } from "../../../testing/scripted-engine.ts";
 import { accountSource, depositSource } from "../feeds/deposit-source.ts";
+import { storedHeaders } from "./custom-headers.ts";
 import { isWebhookGenuine } from "./signature.ts";
 import type { WebhookSettings } from "./webhook.ts";
 import { Webhooks } from "./webhooks.ts";
@@ -285,6 +286,48 @@ test("follows redirects up to the limit, and resends the same message", async ()
   await webhooks.add(settings({ after: "" }));
   await eventually(() => expect(receiver.cursors).toEqual(["c0", "c0", "c0"]));
   expect(other.messages).toHaveLength(1);
+});
+
+const headers = new Map([["authorization", "Bearer hunter2"]]);
+
+test("sends custom headers until a redirect leaves the origin", async () => {
+  receiver.answers.push({ status: 307, location: "/moved" }, { status: 308, location: other.url });
+  other.answers.push({ status: 307, location: receiver.url });
+  await webhooks.add(settings({ redirects: 3, headers }));
+  scripted.deposit(depositOf(0), depositOf(1));
+  await eventually(() => expect(receiver.cursors).toEqual(["c0", "c0", "c0", "c1"]));
+  const sent = ({ messages }: Receiver) => messages.map((message) => "authorization" in message.headers);
+  expect(sent(receiver)).toEqual([true, true, false, true]);
+  expect(sent(other)).toEqual([false]);
+});
+
+test("stores custom headers for their own webhook, until it no longer exists", async () => {
+  const readIds = async () => [
+    ...((await new StoredValue(scripted.records, ["webhooks", "headers"], storedHeaders).get())?.keys() ??
+      []),
+  ];
+  const add = async () => (await webhooks.add(settings({ headers }))).webhook.id;
+  const removed = await add();
+  const kept = await add();
+  await webhooks.add(settings({ url: other.url }));
+  await webhooks.remove(removed);
+  expect(await readIds()).toEqual([kept]);
+  scripted.deposit(depositOf(0));
+  await eventually(() => expect(other.messages).toHaveLength(1));
+  expect(other.messages[0]?.headers).not.toHaveProperty("authorization");
+
+  await webhooks.close();
+  await scripted.records.update("webhooks", "all", () => undefined);
+  await open();
+  expect(await readIds()).toEqual([]);
+});
+
+test("rejects custom headers for a public receiver without TLS", async () => {
+  const add = (url: string) => webhooks.add(settings({ url, allowPrivate: false, headers }));
+  await expect(add("http://shop.test/hook")).rejects.toThrow("plain HTTP would expose the headers");
+  await add("https://shop.test/hook");
+  await webhooks.add(settings({ url: "http://shop.test/hook", allowPrivate: false }));
+  expect(webhooks.all).toHaveLength(2);
 });
 
 test("rejects a receiver on this machine unless it is allowed", async () => {

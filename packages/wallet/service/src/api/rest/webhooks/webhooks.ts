@@ -6,6 +6,7 @@ import { WalletServiceError } from "../../../model/error.ts";
 import { type EngineRecords, StoredValue } from "../../../storage/stored-value.ts";
 import type { FeedSource } from "../feeds/feed-source.ts";
 import { startingCursor } from "../feeds/starting-cursor.ts";
+import { type CustomHeaders, storedHeaders } from "./custom-headers.ts";
 import { Delivery, startingAfter } from "./delivery.ts";
 import { isPrivateUrl, isUncheckedUrl, requireWebUrl } from "./post.ts";
 import { newWebhookSecret } from "./signature.ts";
@@ -48,6 +49,9 @@ const MAX_OLD_SECRETS = 3;
 export class Webhooks implements AsyncDisposable {
   readonly #options: Required<Omit<WebhooksOptions, "accountsUrl">>;
   readonly #stored: StoredValue<readonly StoredWebhook[]>;
+  /** A separate record, because a release that has no custom headers would drop them when it rewrites the webhooks. */
+  readonly #storedHeaders: StoredValue<ReadonlyMap<string, CustomHeaders>>;
+  #headers: ReadonlyMap<string, CustomHeaders> = new Map();
   readonly #deliveries = new Map<string, Delivery>();
   readonly #changes = new TaskQueue();
   #isClosed = false;
@@ -55,6 +59,7 @@ export class Webhooks implements AsyncDisposable {
   private constructor(options: WebhooksOptions) {
     this.#options = { clock: wallClock, logger: silentLogger, ...options };
     this.#stored = new StoredValue(options.records, ["webhooks", "all"], list(storedWebhook));
+    this.#storedHeaders = new StoredValue(options.records, ["webhooks", "headers"], storedHeaders);
   }
 
   /**
@@ -65,6 +70,8 @@ export class Webhooks implements AsyncDisposable {
     const webhooks = new Webhooks(options);
     const { accountsUrl } = options;
     const all = ((await webhooks.#stored.get()) ?? []).filter(({ id }) => id !== ACCOUNTS_WEBHOOK);
+    webhooks.#headers = (await webhooks.#storedHeaders.get()) ?? new Map();
+    await webhooks.#pruneHeaders((id) => all.some((webhook) => webhook.id === id));
     if (accountsUrl === undefined) await webhooks.#progressOf(ACCOUNTS_WEBHOOK).remove();
     else {
       const target = { url: accountsUrl, topic: "accounts", allowPrivate: true, redirects: 10 } as const;
@@ -95,9 +102,16 @@ export class Webhooks implements AsyncDisposable {
   async add({
     after,
     redeliver = false,
+    headers = new Map(),
     ...target
   }: WebhookSettings): Promise<{ readonly webhook: Webhook; readonly secret: string }> {
     requireUrl(target);
+    if (headers.size > 0 && !target.allowPrivate && new URL(target.url).protocol !== "https:") {
+      throw new WalletServiceError(
+        "InvalidArgument",
+        "plain HTTP would expose the headers: use https, or set allow_private for a receiver on a private network",
+      );
+    }
     const source = this.#options.sources[target.topic];
     const cursor =
       after === undefined ? source.last() : await startingCursor(source, after || undefined, redeliver);
@@ -106,6 +120,8 @@ export class Webhooks implements AsyncDisposable {
     const webhook = { ...target, id, createdAt: this.#options.clock.now(), secret, oldSecrets: [] };
     await this.#change(async () => {
       const progress = await this.#progressOf(id).update(() => startingAfter(cursor));
+      if (headers.size > 0)
+        this.#headers = await this.#storedHeaders.update(() => new Map(this.#headers).set(id, headers));
       await this.#stored.update((webhooks = []) => [...webhooks, webhook]);
       this.#start(webhook, progress);
     });
@@ -147,6 +163,7 @@ export class Webhooks implements AsyncDisposable {
       this.#deliveries.delete(id);
       await delivery.stop();
       await this.#progressOf(id).remove();
+      await this.#pruneHeaders((other) => this.#deliveries.has(other));
     });
   }
 
@@ -191,7 +208,15 @@ export class Webhooks implements AsyncDisposable {
     const { sources, clock, logger } = this.#options;
     const source = sources[webhook.topic];
     const stored = this.#progressOf(webhook.id);
-    this.#deliveries.set(webhook.id, new Delivery({ webhook, source, stored, progress, clock, logger }));
+    const headers = this.#headers.get(webhook.id);
+    const delivery = new Delivery({ webhook, headers, source, stored, progress, clock, logger });
+    this.#deliveries.set(webhook.id, delivery);
+  }
+
+  /** Deletes the headers of the webhooks that no longer exist. */
+  async #pruneHeaders(exists: (id: string) => boolean): Promise<void> {
+    const kept = new Map([...this.#headers].filter(([id]) => exists(id)));
+    if (kept.size < this.#headers.size) this.#headers = await this.#storedHeaders.update(() => kept);
   }
 
   #progressOf(id: string): StoredValue<Progress> {
