@@ -1,4 +1,10 @@
-import type { TokenMetadata } from "./token-metadata.ts";
+/** The MobileCoin Foundation's description of the network's tokens, exactly as published. */
+export interface TokenMetadata {
+  /** Whether the foundation's signature is valid. */
+  readonly verified: boolean;
+  /** The document, as JSON. */
+  readonly metadata: string;
+}
 
 /** The information that the service reports about itself, in addition to the engine's data. */
 export interface ServiceFacts {
@@ -8,7 +14,7 @@ export interface ServiceFacts {
   readonly commit: string;
   /** The network details that `get_network_status` reports. */
   readonly network: NetworkFacts;
-  /** Fetches the document that describes the network's tokens. @throws RpcError */
+  /** Returns the document that describes the network's tokens. @throws RpcError */
   readonly tokenMetadata: () => Promise<TokenMetadata>;
 }
 

@@ -15,7 +15,7 @@ import { METHODS_V2 } from "./methods-v2.ts";
 import { addApiRoutes } from "./server/api-routes.ts";
 import { addPages } from "./server/custom-pages.ts";
 import type { NetworkFacts } from "./service-facts.ts";
-import { readTokenMetadata, type TokenMetadataOptions } from "./token-metadata.ts";
+import { createTokenMetadataReader, type TokenMetadataOptions } from "./token-metadata.ts";
 import { METHODS_V1 } from "./v1/methods-v1.ts";
 import { known } from "./values/known.ts";
 
@@ -55,11 +55,12 @@ export function startJsonRpc(options: JsonRpcOptions): Promise<HttpServer> {
     upgrades,
     logger,
   } = options;
+  const networkFacts = { chainId: "", peers: [], txSources: [], ...network };
   const facts = {
     version: VERSION,
     commit,
-    network: { chainId: "", peers: [], txSources: [], ...network },
-    tokenMetadata: () => readTokenMetadata(tokenMetadata),
+    network: networkFacts,
+    tokenMetadata: createTokenMetadataReader(networkFacts, tokenMetadata),
   };
   const calls = options.metrics?.counter({
     name: "wallet_service_calls_total",

@@ -157,7 +157,7 @@ export const networkMethods = [
     run: async (context) => ({ networkStatus: await networkStatus(context) }),
   }),
   method("get_token_metadata", "read", {
-    summary: "Fetches the network's token metadata and verifies its signature.",
+    summary: "Returns the published token metadata of mainnet and testnet, and verifies its signature.",
     result: {
       verified: described(
         bool,
