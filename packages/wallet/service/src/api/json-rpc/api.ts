@@ -44,6 +44,8 @@ export interface ApiResponse<Body = ResponseBody> {
 const MAX_BATCH = 1000;
 /** The maximum number of JSON elements in a request. Syncing a view-only account requires five elements per output. */
 const MAX_ELEMENTS = 1_000_000;
+/** The maximum for a ledger-only service, whose callers are the public and whose lists have at most 1,000 outputs. */
+const MAX_LEDGER_ELEMENTS = 100_000;
 
 /** A JSON-RPC 2.0 handler that serves the methods of one API version. */
 export class JsonRpcApi {
@@ -80,7 +82,7 @@ export class JsonRpcApi {
   async answer(text: string, caller: Caller, outsideBody: Members = []): Promise<ApiResponse> {
     let requests: Document;
     try {
-      requests = parseJsonDocument(text, MAX_ELEMENTS);
+      requests = parseJsonDocument(text, this.#options.isLedgerOnly ? MAX_LEDGER_ELEMENTS : MAX_ELEMENTS);
     } catch (error) {
       return this.#rejection(
         error instanceof HttpError ? new RpcError("ParseError", error.message) : error,

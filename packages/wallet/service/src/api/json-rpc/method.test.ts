@@ -81,7 +81,7 @@ test.each([
   [{ items: [[1.5, { token_id: 0 }]] }, "params.items[0][0] is not an integer"],
   [{ items: [["0x1", { token_id: 0 }]] }, "params.items[0][0] is not an integer"],
   [{ items: [["", { token_id: 0 }]] }, "params.items[0][0] is not an integer"],
-  [{ items: [0, 0, 0] }, "params.items has more than 2 items"],
+  [{ items: [0, 0, 0] }, "params.items must have at most 2 items, got 3"],
   [{ items: [], data: "0g" }, "params.data is not hex"],
   [{ items: [], data: "000000" }, "params.data has more than 2 bytes"],
 ])("the error for %j names the parameter", async (params, message) => {

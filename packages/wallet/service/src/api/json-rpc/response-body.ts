@@ -1,4 +1,4 @@
-import { setImmediate } from "node:timers/promises";
+import { Pacer } from "../shared/pacer.ts";
 import type { JsonText } from "../shared/values/json.ts";
 
 /** A complete JSON text, or a long one that is produced while it is read. Reading a long one can fail. */
@@ -6,9 +6,6 @@ export type ResponseBody = string | JsonText;
 
 /** The number of characters up to which a response is sent whole. It is also the size of a longer response's chunks. */
 const CHUNK_LENGTH = 1024 * 1024;
-
-/** The time after which a long response lets other calls run, in milliseconds. */
-const MAX_TURN_MS = 10;
 
 /** Returns a short text whole, and a long text in chunks. @throws Any error that occurs within the first chunk. */
 export async function readAhead(text: JsonText): Promise<ResponseBody> {
@@ -28,16 +25,14 @@ export async function readAhead(text: JsonText): Promise<ResponseBody> {
 /** Yields full chunks, and returns the remainder. */
 async function* joinPieces(text: JsonText): AsyncGenerator<string, string> {
   let chunk = "";
-  let startedAt = performance.now();
+  const pacer = new Pacer();
   for await (const piece of text) {
     chunk += piece;
     if (chunk.length >= CHUNK_LENGTH) {
       yield chunk;
       chunk = "";
     }
-    if (performance.now() - startedAt < MAX_TURN_MS) continue;
-    await setImmediate();
-    startedAt = performance.now();
+    if (pacer.isDue) await pacer.pause();
   }
   return chunk;
 }

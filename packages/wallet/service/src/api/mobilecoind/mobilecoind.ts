@@ -7,7 +7,8 @@ import {
 } from "@connectrpc/connect";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { WalletEngine } from "../../model/engine.ts";
-import { toCallError } from "../shared/grpc-errors.ts";
+import { invalidArgument, toCallError } from "../shared/grpc-errors.ts";
+import { findOversizedList } from "../shared/request-limits.ts";
 import { findCall, GRPC_CALLS } from "./calls/all-calls.ts";
 import { Daemon, type NetworkFacts } from "./daemon.ts";
 import type { EngineLock } from "./engine-lock.ts";
@@ -28,6 +29,12 @@ const statuses: Interceptor = (next) => async (request) => {
   }
 };
 
+const limitLists: Interceptor = (next) => async (request) => {
+  const problem = request.stream ? undefined : findOversizedList(request.message);
+  if (problem !== undefined) throw invalidArgument(problem);
+  return next(request);
+};
+
 /** mobilecoind's API on top of an engine. Create only one instance per engine. */
 export class Mobilecoind {
   /** An in-process client, which does not use the network. */
@@ -38,7 +45,7 @@ export class Mobilecoind {
 
   constructor(options: MobilecoindOptions) {
     this.daemon = new Daemon(options.engine, options);
-    this.interceptors = [statuses, ...(options.interceptors ?? [])];
+    this.interceptors = [statuses, ...(options.interceptors ?? []), limitLists];
     this.#transport = createRouterTransport((router) => this.addRoutes(router), {
       router: { interceptors: [...this.interceptors] },
     });

@@ -2,7 +2,12 @@ import { u64String } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
 import { type ApiKeySettings, SCOPES } from "../../guard/api-key.ts";
 import { printableAddress, readAddress } from "../../model/shapes.ts";
+import { limitSize } from "../shared/request-limits.ts";
 import * as about from "../shared/values/descriptions.ts";
+
+const MAX_SCOPES = 32;
+const MAX_TOKENS = 1_000;
+const MAX_ALLOWED_ADDRESSES = 10_000;
 
 /** The schema for a public address. Parsing converts the address to its canonical encoding. */
 const address = z.string().transform((code, context) => {
@@ -14,9 +19,9 @@ const address = z.string().transform((code, context) => {
 
 const tokenId = z.string().refine((name) => u64String.safeParse(name).success, "must be a token ID");
 
-const valuesByToken = z
-  .record(tokenId, u64String)
-  .transform((values) => new Map(Object.entries(values).map(([id, value]) => [BigInt(id), value])));
+const valuesByToken = limitSize(z.record(tokenId, u64String), MAX_TOKENS).transform(
+  (values) => new Map(Object.entries(values).map(([id, value]) => [BigInt(id), value])),
+);
 
 const ignored = z
   .unknown()
@@ -26,11 +31,13 @@ const ignored = z
 /** The settings of an API key. Unknown fields are rejected, because a misspelled limit would leave the key unlimited. */
 export const keySettingsRequest = z.strictObject({
   name: z.string().min(1).max(100).describe(about.keyName),
-  scopes: z.array(z.enum(SCOPES)).describe(about.scopes),
+  scopes: limitSize(z.array(z.enum(SCOPES)), MAX_SCOPES).describe(about.scopes),
   calls_per_minute: z.uint32().nullish().describe(about.callsPerMinute),
   daily_limits: valuesByToken.nullish().describe(about.dailyLimits),
   approval_above: valuesByToken.nullish().describe(about.approvalAbove),
-  allowed_addresses: z.array(address).nullish().describe(about.allowedAddresses),
+  allowed_addresses: limitSize(z.array(address), MAX_ALLOWED_ADDRESSES)
+    .nullish()
+    .describe(about.allowedAddresses),
   max_fees: valuesByToken.nullish().describe(about.maxFees),
   id: ignored,
   created_at: ignored,

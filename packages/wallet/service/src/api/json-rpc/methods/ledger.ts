@@ -4,6 +4,7 @@ import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import { notInLedger } from "../../../engine/ledger/ledger-lookups.ts";
 import type { WalletEngine } from "../../../model/engine.ts";
 import type { LedgerBlock } from "../../../model/ledger-reads.ts";
+import { MAX_MIXINS } from "../../shared/request-limits.ts";
 import * as about from "../../shared/values/descriptions.ts";
 import { decimal, described, listOf, nullable, object, text } from "../../shared/values/results.ts";
 import { RpcError } from "../error.ts";
@@ -265,7 +266,8 @@ export const ledgerMethods = [
       ),
     },
     async run({ engine }, { numMixins, excludedOutputs }) {
-      if (numMixins > 1000) throw new RpcError("InvalidParams", "num_mixins must be at most 1000");
+      if (numMixins > MAX_MIXINS)
+        throw new RpcError("InvalidParams", `num_mixins must be at most ${MAX_MIXINS}`);
       const excluded = excludedOutputs.map(({ publicKey }) => publicKey);
       const proven = await engine.ledger.mixins(numMixins, excluded);
       return { mixins: proven.map(({ txOut }) => txOut), membershipProofs: proven.map(({ proof }) => proof) };

@@ -25,6 +25,8 @@ import {
 } from "./orders.ts";
 import { settled } from "./settled.ts";
 
+const MAX_SYNCED_TXOS = 100_000;
+
 const unsignedResult = {
   accountId: described(text, about.payingAccountId),
   unsignedTxProposal: described(
@@ -122,6 +124,7 @@ export const offlineSigningMethods = [
               txOutPublicKey: take.bytes32.describe(about.outputPublicKey),
               keyImage: take.bytes32.describe(about.keyImage),
             }),
+            MAX_SYNCED_TXOS,
           ),
         )
         .describe(

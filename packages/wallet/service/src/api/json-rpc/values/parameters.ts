@@ -4,6 +4,7 @@ import { nearestNames } from "@mobilecoin-ts/documents";
 import { z } from "zod";
 import { readAddress } from "../../../model/shapes.ts";
 import { membersOf } from "../../shared/request-check.ts";
+import { limitSize } from "../../shared/request-limits.ts";
 import { jsonName } from "../../shared/values/json.ts";
 import { documentedAs } from "../../shared/values/json-schema.ts";
 import { RpcError } from "../error.ts";
@@ -24,7 +25,6 @@ export type ValuesOf<Fields extends Parameters> = { readonly [Name in keyof Fiel
 const MAX_TEXT_LENGTH = 10_000;
 /** The maximum length of an id or code. A Fog address has about 350 characters. */
 const MAX_CODE_LENGTH = 2_000;
-const MAX_LIST_LENGTH = 100_000;
 const MAX_U64 = 2n ** 64n - 1n;
 
 const string = z.string("is not a string");
@@ -125,12 +125,8 @@ export function withDefault<T>(inner: Parameter<T>, fallback: T): Parameter<T> {
   return inner.optional().transform((value) => value ?? fallback);
 }
 
-export function listOf<T>(inner: Parameter<T>, maxItems = MAX_LIST_LENGTH): Parameter<readonly T[]> {
-  // Check the length first, because Zod's own `max` runs only after every item has been parsed.
-  return z.preprocess((value, context) => {
-    if (Array.isArray(value) && value.length > maxItems) context.addIssue(`has more than ${maxItems} items`);
-    return value;
-  }, z.array(inner, "is not an array").meta({ maxItems }));
+export function listOf<T>(inner: Parameter<T>, maxItems: number): Parameter<readonly T[]> {
+  return limitSize(z.array(inner, "is not an array"), maxItems);
 }
 
 export function pairOf<A, B>(first: Parameter<A>, second: Parameter<B>): Parameter<readonly [A, B]> {

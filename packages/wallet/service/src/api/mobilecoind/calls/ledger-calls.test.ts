@@ -88,6 +88,17 @@ test("returns complete blocks from a local ledger", async () => {
   expect(blockDataFromApi(results[0]!.blockData!)).toEqual(blocks[1]);
 });
 
+test("lets other calls run during a long query, and limits repeated blocks", async () => {
+  let hasTurned = false;
+  setImmediate(() => {
+    hasTurned = true;
+  });
+  const query = (count: number) => client.getBlocksData({ blocks: Array(count).fill(1n) });
+  await expect(query(1_252)).rejects.toThrow("repeats more than 10000 outputs; list each block once");
+  expect(hasTurned).toBe(true);
+  expect((await query(2)).results).toHaveLength(2);
+});
+
 test("finds outputs by public key, and returns their membership proofs", async () => {
   const [known] = blocks[1]!.contents.outputs.slice(2);
   const keys = [known!.publicKey, new Uint8Array(32)].map((data) => ({ data }));

@@ -10,11 +10,16 @@ import { outputsNeeded } from "../../../engine/ledger/choose-outputs.ts";
 import type { WalletEngine } from "../../../model/engine.ts";
 import type { BlockOutputs, LedgerBlock, LedgerReads } from "../../../model/ledger-reads.ts";
 import { failed, invalidArgument, notFound } from "../../shared/grpc-errors.ts";
+import { paced } from "../../shared/pacer.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../../shared/proposals/api-messages.ts";
+import { MAX_MIXINS } from "../../shared/request-limits.ts";
 import { call, rpc } from "./calls.ts";
 
 /** The value that represents an unknown timestamp. */
 const NO_TIMESTAMP = (1n << 64n) - 1n;
+
+/** Fog ledger repeats blocks if a client's ranges overlap. Without a limit, one large block could fill the memory. */
+const MAX_REPEATED_OUTPUTS = 10_000;
 
 /** The methods that query any block or output in the ledger. */
 export const ledgerCalls = [
@@ -37,9 +42,20 @@ export const ledgerCalls = [
     const from = daemon.requireEngine();
     const latest = await from.ledger.block(findLatestIndex(from));
     const results = [];
-    for (const blockIndex of blocks) {
-      if (blockIndex > latest.index) results.push({ blockIndex, found: false });
-      else results.push({ blockIndex, found: true, ...archived(await from.ledger.block(blockIndex)) });
+    let repeatedOutputs = 0;
+    for await (const [i, blockIndex] of paced(blocks.entries())) {
+      if (blockIndex > latest.index) {
+        results.push({ blockIndex, found: false });
+        continue;
+      }
+      const block = await from.ledger.block(blockIndex);
+      if (blocks.indexOf(blockIndex) < i) repeatedOutputs += block.outputs.length;
+      if (repeatedOutputs > MAX_REPEATED_OUTPUTS)
+        throw invalidArgument(
+          "blocks",
+          `repeats more than ${MAX_REPEATED_OUTPUTS} outputs; list each block once`,
+        );
+      results.push({ blockIndex, found: true, ...archived(block) });
     }
     return { results, latestBlock: blockToApi(headerOf(latest)) };
   }),
@@ -56,7 +72,7 @@ export const ledgerCalls = [
       throw invalidArgument("tx_out_public_keys", "each key must be 32 bytes");
     }
     const results = [];
-    for (const txOutPubkey of txOutPublicKeys) {
+    for await (const txOutPubkey of paced(txOutPublicKeys)) {
       const blockIndex = await ledger.blockOfTxOut(txOutPubkey.data);
       if (blockIndex === undefined) {
         results.push({ txOutPubkey, resultCode: TxOutResultCode.NotFound });
@@ -76,6 +92,8 @@ export const ledgerCalls = [
     return { results, latestBlock: header && blockToApi(header) };
   }),
   call(rpc.getMixins, "read", async ({ numMixins, excluded }, daemon) => {
+    if (numMixins > MAX_MIXINS)
+      throw invalidArgument("num_mixins", `must be at most ${MAX_MIXINS}, got ${numMixins}`);
     const { ledger } = daemon.requireEngine();
     const mixins = await ledger.mixins(
       Number(numMixins),
@@ -155,7 +173,7 @@ function timestampOf({ signedAt, watchedTimestamp: watched }: BlockOutputs) {
 /** Checks that all of a request's outputs are in the ledger, and returns their public keys. @throws ConnectError NOT_FOUND */
 async function requireInLedger(ledger: LedgerReads, messages: readonly TxOut[], field: string) {
   const txOuts = messages.map((message, i) => txOutFromApi(message, `${field}[${i}]`));
-  for (const [i, txOut] of txOuts.entries()) {
+  for await (const [i, txOut] of paced(txOuts.entries())) {
     const exists = (await ledger.blockOfTxOut(txOut.publicKey)) !== undefined;
     const [found] = exists ? await ledger.proofs([txOut.publicKey]) : [];
     // Fog does not store Fog hints, so the outputs that the service lists over Fog have a blank one.

@@ -17,6 +17,7 @@ import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { sumValues } from "../../../model/amounts.ts";
 import type { FinishedTransaction, OrderMemo, Txo, WalletEngine } from "../../../model/engine.ts";
 import { failed, invalidArgument } from "../../shared/grpc-errors.ts";
+import { paced } from "../../shared/pacer.ts";
 import { accountKeyFromApi, addressFromApi, offerToApi } from "../../shared/proposals/api-messages.ts";
 import { buildFromSome, buildProposal, type ProposalOrder } from "../../shared/proposals/build-proposal.ts";
 import { chooseUtxosToMerge } from "../../shared/proposals/choose-utxos.ts";
@@ -248,7 +249,7 @@ async function ownOutputs(
   tokenId?: bigint,
 ): Promise<readonly UnspentTxOut[]> {
   const txos: Txo[] = [];
-  for (const [i, { txOut }] of inputs.entries()) {
+  for await (const [i, { txOut }] of paced(inputs.entries())) {
     const publicKey = txOut?.publicKey?.data ?? new Uint8Array(0);
     const txo = await open.engine.reads.findTxo({ publicKey });
     if (txo === undefined || txo.status === "spent") {

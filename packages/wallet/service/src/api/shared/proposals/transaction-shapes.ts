@@ -3,6 +3,7 @@ import { u64Number } from "@mobilecoin-ts/service/http";
 import * as Api from "@mobilecoin-ts/wire/gen/external_pb";
 import * as Daemon from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { z } from "zod";
+import { limitSize, MAX_TX_ITEMS } from "../request-limits.ts";
 import { dataJson, hex, messageJson, orElse, u64Text } from "./message-shape.ts";
 
 // The field names, the omitted fields and the choice of which integers are strings all follow the reference (03 section
@@ -11,6 +12,8 @@ import { dataJson, hex, messageJson, orElse, u64Text } from "./message-shape.ts"
 export const keyJson = dataJson(Api.CompressedRistrettoSchema);
 export const keyImageJson = dataJson(Api.KeyImageSchema);
 const scalarJson = dataJson(Api.CurveScalarSchema);
+
+const txList = <T>(item: z.ZodType<T>) => limitSize(z.array(item), MAX_TX_ITEMS);
 
 const noText = orElse(z.string(), "");
 
@@ -69,7 +72,7 @@ export const txOutJson = messageJson(Api.TxOutSchema, {
 export const membershipProofJson = messageJson(Api.TxOutMembershipProofSchema, {
   index: u64Text,
   highestIndex: u64Text,
-  elements: z.array(
+  elements: txList(
     messageJson(Api.TxOutMembershipElementSchema, {
       range: messageJson(Api.RangeSchema, { from: u64Text, to: u64Text }),
       hash: dataJson(Api.TxOutMembershipHashSchema),
@@ -78,33 +81,33 @@ export const membershipProofJson = messageJson(Api.TxOutMembershipProofSchema, {
 });
 
 const txInJson = messageJson(Api.TxInSchema, {
-  ring: z.array(txOutJson),
-  proofs: z.array(membershipProofJson),
+  ring: txList(txOutJson),
+  proofs: txList(membershipProofJson),
   inputRules: orElse(
-    messageJson(Api.InputRulesSchema, { requiredOutputs: z.array(txOutJson), maxTombstoneBlock: u64Number }),
+    messageJson(Api.InputRulesSchema, { requiredOutputs: txList(txOutJson), maxTombstoneBlock: u64Number }),
     undefined,
   ),
 });
 
 const signatureJson = messageJson(Api.SignatureRctBulletproofsSchema, {
-  ringSignatures: z.array(
+  ringSignatures: txList(
     messageJson(Api.RingMLSAGSchema, {
       cZero: scalarJson,
-      responses: z.array(scalarJson),
+      responses: txList(scalarJson),
       keyImage: keyImageJson,
     }),
   ),
-  pseudoOutputCommitments: z.array(keyJson),
+  pseudoOutputCommitments: txList(keyJson),
   rangeProofBytes: hex,
-  rangeProofs: z.array(hex),
-  pseudoOutputTokenIds: z.array(u64Text),
-  outputTokenIds: z.array(u64Text),
+  rangeProofs: txList(hex),
+  pseudoOutputTokenIds: txList(u64Text),
+  outputTokenIds: txList(u64Text),
 });
 
 export const txJson = messageJson(Api.TxSchema, {
   prefix: messageJson(Api.TxPrefixSchema, {
-    inputs: z.array(txInJson),
-    outputs: z.array(txOutJson),
+    inputs: txList(txInJson),
+    outputs: txList(txOutJson),
     fee: u64Text,
     tombstoneBlock: u64Text,
   }),
@@ -123,7 +126,7 @@ export const unspentTxOutJson = messageJson(Daemon.UnspentTxOutSchema, {
 
 /** Pairs of an outlay's index and its output's index. */
 const outputIndicesJson = z.codec(
-  z.array(z.tuple([u64Number, u64Number])),
+  txList(z.tuple([u64Number, u64Number])),
   z.custom<Daemon.TxProposal["outlayIndexToTxOutIndex"]>(),
   {
     decode: (pairs) => Object.fromEntries(pairs.map(([outlay, txOut]) => [String(outlay), txOut])),
@@ -133,7 +136,7 @@ const outputIndicesJson = z.codec(
 );
 
 const byteArrayJson = z.codec(
-  z.array(z.int().min(0, { abort: true }).max(255, { abort: true })),
+  txList(z.int().min(0, { abort: true }).max(255, { abort: true })),
   z.custom<Uint8Array>(),
   {
     decode: (bytes) => Uint8Array.from(bytes),
@@ -142,14 +145,14 @@ const byteArrayJson = z.codec(
 );
 
 export const txProposalJson = messageJson(Daemon.TxProposalSchema, {
-  inputList: z.array(unspentTxOutJson),
-  outlayList: z.array(
+  inputList: txList(unspentTxOutJson),
+  outlayList: txList(
     messageJson(Daemon.OutlayV2Schema, { value: u64Text, receiver: addressJson, tokenId: u64Text }),
   ),
   tx: txJson,
   fee: u64Number,
   outlayIndexToTxOutIndex: outputIndicesJson,
-  outlayConfirmationNumbers: z.array(byteArrayJson),
+  outlayConfirmationNumbers: txList(byteArrayJson),
 });
 
 export const receiverReceiptJson = messageJson(Daemon.ReceiverTxReceiptSchema, {
@@ -163,8 +166,8 @@ export const receiverReceiptJson = messageJson(Daemon.ReceiverTxReceiptSchema, {
 /** The codec for a payment's receipts. The sender passes them back to query the payment's status. */
 export const receiptsJson = messageJson(Daemon.SubmitTxResponseSchema, {
   senderTxReceipt: messageJson(Daemon.SenderTxReceiptSchema, {
-    keyImageList: ["key_images", z.array(keyImageJson)],
+    keyImageList: ["key_images", txList(keyImageJson)],
     tombstone: u64Number,
   }),
-  receiverTxReceiptList: z.array(receiverReceiptJson),
+  receiverTxReceiptList: txList(receiverReceiptJson),
 });

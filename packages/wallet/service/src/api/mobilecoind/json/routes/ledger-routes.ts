@@ -10,6 +10,7 @@ import {
   membershipProofJson,
   txOutJson,
 } from "../../../shared/proposals/transaction-shapes.ts";
+import { limitSize, MAX_LEDGER_ITEMS } from "../../../shared/request-limits.ts";
 import { plain, posted, type Route } from "../route.ts";
 
 const signatureJson = z.object({
@@ -55,7 +56,7 @@ function blockOf(response: Api.GetBlockResponse): z.output<typeof blockJson> {
   };
 }
 
-const outputsJson = z.array(txOutJson);
+const outputsJson = limitSize(z.array(txOutJson), MAX_LEDGER_ITEMS);
 const proofsJson = z.array(membershipProofJson);
 
 const outputsOf = (proven: readonly Api.TxOutWithProof[]) =>

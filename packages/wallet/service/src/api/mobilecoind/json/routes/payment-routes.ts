@@ -8,6 +8,7 @@ import {
   txProposalJson,
   unspentTxOutJson,
 } from "../../../shared/proposals/transaction-shapes.ts";
+import { limitSize, MAX_CANDIDATE_INPUTS } from "../../../shared/request-limits.ts";
 import { type PathValues, posted, type Route } from "../route.ts";
 import { requestedJson } from "./code-routes.ts";
 import { SUBADDRESS } from "./monitor-routes.ts";
@@ -64,7 +65,10 @@ export const paymentRoutes: readonly Route[] = [
   ),
   posted(
     `${SUBADDRESS}/generate-request-code-transaction`,
-    z.object({ input_list: z.array(unspentTxOutJson), transfer: requestedJson }),
+    z.object({
+      input_list: limitSize(z.array(unspentTxOutJson), MAX_CANDIDATE_INPUTS),
+      transfer: requestedJson,
+    }),
     messageJson(Api.GenerateTxResponseSchema, proposedJson),
     (client, { input_list: inputList, transfer }, values) =>
       client.generateTx({
