@@ -2,6 +2,7 @@ import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { PassThrough } from "node:stream";
 import { json } from "node:stream/consumers";
 import { Command } from "commander";
 import { expect, test } from "vitest";
@@ -21,7 +22,7 @@ test("new-webhook reads headers from a file, and quotes none of it in an error",
   const run = (text: string, path = file) => {
     writeFileSync(file, text);
     const command = new Command();
-    const output = { write: () => true };
+    const output = new PassThrough();
     addWebhookCommands(command, { out: output, err: output });
     const args = ["new-webhook", "https://shop.test/", "--url", url, "--headers-file", path];
     return command.parseAsync(args, { from: "user" });

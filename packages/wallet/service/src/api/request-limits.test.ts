@@ -65,7 +65,7 @@ function listRepeatedFields(message: DescMessage): DescField[][] {
 }
 
 /** Returns a message with `count` items at the end of a path. */
-function fillMessage([field, ...rest]: readonly DescField[], count: number): object {
+function fillMessage([field, ...rest]: readonly DescField[], count: number): Record<string, unknown> {
   if (field === undefined) return {};
   const item = field.message === undefined ? 0n : create(field.message, fillMessage(rest, count));
   const items = Array(rest.length === 0 ? count : 1).fill(item);

@@ -32,17 +32,13 @@ const FIELD_LIMITS: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** Returns the schema of an array or a record with at most `limit` items. Zod's own `max` parses every item first. */
-export function limitSize<Schema extends z.ZodArray<z.ZodType> | z.ZodRecord>(
-  schema: Schema,
-  limit: number,
-): z.ZodType<z.output<Schema>> {
+export function limitSize<T extends object>(schema: z.ZodType<T>, limit: number): z.ZodType<T> {
   const published = schema.meta({ [schema instanceof z.ZodArray ? "maxItems" : "maxProperties"]: limit });
   const counted = z.unknown().superRefine((value, context) => {
     const problem = typeof value === "object" && value !== null ? describeExcess(value, limit) : undefined;
     if (problem !== undefined) context.addIssue({ code: "custom", message: problem, continue: false });
   });
-  // The cast is safe because `meta` returns a copy of `schema`.
-  return documentedAs(counted.pipe(published as z.ZodType<z.output<Schema>>), published);
+  return documentedAs(counted.pipe(published), published);
 }
 
 /** Returns a message that names a list or map in a decoded protobuf message that exceeds its limit, if there is one. */
