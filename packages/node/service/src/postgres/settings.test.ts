@@ -1,5 +1,6 @@
 import { inspect } from "node:util";
 import { expect, test } from "vitest";
+import { parseConnectionString } from "./connection-string.ts";
 import { PostgresServer } from "./server.ts";
 
 // integration/postgres/libpq.postgres.test.ts compares connections with psql. These tests do not connect.
@@ -81,4 +82,8 @@ test.for(["PGHOST", "PGUSER", "PGDATABASE"])("rejects a connection string in %s"
   const parse = () => new PostgresServer("postgres://", { env: { [variable]: "postgres://fog:hunter2@db" } });
   expect(parse).toThrow("contains a URL or a password");
   expect(parse).not.toThrow("hunter2");
+});
+
+test("the parser returns no path that contains a password", () => {
+  expect(() => parseConnectionString("sslkey='a password=hunter2'")).toThrow("contains a URL or a password");
 });

@@ -50,6 +50,8 @@ const RESERVED = [
 
 test.for<[unknown, string]>([
   ...RESERVED.map((name): [unknown, string] => [{ [name]: SECRET }, "which the service controls"]),
+  [{ [`Webhook_${SECRET}`]: "a" }, "must not set webhook-*,"],
+  [{ "User-Agent": SECRET }, "must not set user-agent,"],
   [`Authorization: ${SECRET}`, "must be an object"],
   [[["Authorization", SECRET]], "must be an object"],
   [{ [`Authorization: ${SECRET}`]: "a" }, "entry 1 must have a header name"],
