@@ -28,3 +28,12 @@ test("mixins are never drawn from a range that excludes an input", async () => {
   await expect(mixins).rejects.toMatchObject({ retryable: true });
   expect(networkState).toHaveBeenLastCalledWith({ minTxOutCount: txOutCount + 1n });
 });
+
+test("lets a block arrive while it reads many proofs, and returns proofs of one ledger state", async () => {
+  const ledger = ledgerOfStrangers();
+  const { defaultSubaddress } = AccountKey.random();
+  const { txOutCount } = await ledger.networkState();
+  setImmediate(() => ledger.fund(defaultSubaddress, [1n]));
+  const proven = await new LedgerLookups(ledger).proofsAt(Array(33).fill(0n));
+  expect(proven.map(({ proof }) => proof.highestIndex)).toEqual(Array(33).fill(txOutCount));
+});

@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { LruMap } from "@mobilecoin-ts/runtime";
@@ -33,6 +34,9 @@ const KEY_LENGTH = 32;
 
 /** The number of membership proofs that Fog ledger returns for one ledger state. */
 const MAX_FOG_PROOFS = 2000;
+
+/** The number of membership proofs that are read from a ledger before other calls can run. */
+const PROOFS_PER_TURN = 32;
 
 /** An output count that no ledger reaches. Requesting it requires Fog ledger to have all of the node's blocks. */
 const ALL_OUTPUTS = 1n << 64n;
@@ -153,17 +157,29 @@ export class LedgerLookups implements LedgerReads {
   }
 
   async proofsAt(indices: readonly bigint[]): Promise<readonly ProvenTxOut[]> {
-    const usesFog = hasFogProofs(this.#network);
+    if (!hasFogProofs(this.#network)) return this.#readProofsInBatches(indices);
     // A request of the maximum size has no room for the output that checks the root.
-    if (usesFog && indices.length < MAX_FOG_PROOFS) {
+    if (indices.length < MAX_FOG_PROOFS) {
       const { txOutCount, trustedRoot } = await stateForRings(this.#network, 0n);
       return this.#network.provenTxOuts(indices, { minTxOutCount: txOutCount, trustedRoot });
     }
-    if (!usesFog || indices.length <= MAX_FOG_PROOFS) return this.#network.provenTxOuts(indices);
+    if (indices.length <= MAX_FOG_PROOFS) return this.#network.provenTxOuts(indices);
     throw new WalletServiceError(
       "InvalidArgument",
       `Fog returns at most ${MAX_FOG_PROOFS} membership proofs per request, got ${indices.length} outputs: request fewer`,
     );
+  }
+
+  /** Reads proofs that all belong to one state of the ledger, and lets other calls run in between. */
+  async #readProofsInBatches(indices: readonly bigint[]): Promise<readonly ProvenTxOut[]> {
+    const proven: ProvenTxOut[] = [];
+    for (let start = 0; start < indices.length; start += PROOFS_PER_TURN) {
+      if (start > 0) await setImmediate();
+      proven.push(...(await this.#network.provenTxOuts(indices.slice(start, start + PROOFS_PER_TURN))));
+    }
+    // If a block arrived meanwhile, the proofs are read again in one step, which finds their pages cached.
+    const isConsistent = proven[0]?.proof.highestIndex === proven.at(-1)?.proof.highestIndex;
+    return isConsistent ? proven : this.#network.provenTxOuts(indices);
   }
 
   async mixins(count: number, excluded: readonly Uint8Array[]): Promise<readonly ProvenTxOut[]> {

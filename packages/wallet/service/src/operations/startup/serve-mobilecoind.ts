@@ -13,6 +13,9 @@ import type { ServiceServerOptions } from "../../api/shared/service-server.ts";
 import type { Guard } from "../../guard/guard.ts";
 import type { WalletEngine } from "../../model/engine.ts";
 
+/** A message is decoded before its lists are counted. The largest valid query of the ledger has about 500 kB. */
+const MAX_LEDGER_REQUEST_BYTES = 640 * 1024;
+
 const APIS = {
   grpc: { name: "mobilecoind's gRPC API", flag: "--mobilecoind-listen-uri" },
   json: { name: "mobilecoind's JSON API", flag: "--mobilecoind-json-port" },
@@ -82,8 +85,10 @@ export async function serveMobilecoind(options: ServedParts, keep: (server: Serv
   }
 
   const shared = { guard, logger, ...known({ allowedOrigins, allowedHosts }) };
+  const limits = isLedgerOnly ? { maxRequestBytes: MAX_LEDGER_REQUEST_BYTES } : {};
   const grpc =
-    listen && (await start("grpc", () => startMobilecoind({ ...shared, mobilecoind, listen, metrics })));
+    listen &&
+    (await start("grpc", () => startMobilecoind({ ...shared, ...limits, mobilecoind, listen, metrics })));
   const client = (apiKey: string | undefined) => mobilecoind.clientFor(apiKey);
   const json =
     mobilecoindJson &&
