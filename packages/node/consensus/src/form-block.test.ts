@@ -12,6 +12,7 @@ import {
   memberRoots,
   mintConfigTxPrefixHash,
   mintTxPrefixHash,
+  type TxPrefix,
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
 import {
@@ -20,11 +21,16 @@ import {
   commonRoot,
   type FormBlockInputs,
   formBlock,
+  type ProvenTx,
 } from "./form-block.ts";
 import { TestLedger } from "./testing/test-ledger.ts";
 
 const ledger = new TestLedger(3);
 const payments = [0, 1, 2].map((i) => ledger.payment(i));
+/** The payments after validation. Their signatures are not verified again, so a test can edit them. */
+const proven = payments.map(
+  (payment): ProvenTx => ({ ...payment, provenRoots: memberRoots(payment.rootProofs) }),
+);
 const feeAccount = AccountKey.fromRootEntropy(new Uint8Array(32).fill(9));
 const minterSeed = new Uint8Array(32).fill(1);
 const governorSeed = new Uint8Array(32).fill(2);
@@ -60,18 +66,19 @@ const rejection = (attempt: () => unknown): string => {
 const signerSet = { individualSigners: [ed25519PublicKey(minterSeed)], multiSigners: [], threshold: 1 };
 const mintConfig: MintConfig = { tokenId: 1n, signerSet, mintLimit: 1000n };
 
-function mintConfigTx(nonce: number, tombstoneBlock = 10n): MintConfigTx {
+function mintConfigTx(nonce: number, changes: Partial<MintConfigTx["prefix"]> = {}): MintConfigTx {
   const prefix = {
     tokenId: 1n,
     configs: [mintConfig],
     nonce: new Uint8Array(64).fill(nonce),
-    tombstoneBlock,
+    tombstoneBlock: 10n,
     totalMintLimit: 1000n,
+    ...changes,
   };
   return { prefix, signature: [ed25519Sign(governorSeed, mintConfigTxPrefixHash(prefix))] };
 }
 
-function mint(amount: bigint, nonce: number): ConfiguredMintTx {
+function mint(amount: bigint, nonce: number, changes: Partial<MintTx["prefix"]> = {}): ConfiguredMintTx {
   const { viewPublicKey, spendPublicKey } = feeAccount.defaultSubaddress;
   const prefix = {
     tokenId: 1n,
@@ -81,9 +88,10 @@ function mint(amount: bigint, nonce: number): ConfiguredMintTx {
     nonce: new Uint8Array(64).fill(nonce),
     tombstoneBlock: 10n,
     eFogHint: undefined,
+    ...changes,
   };
   const mintTx: MintTx = { prefix, signature: [ed25519Sign(minterSeed, mintTxPrefixHash(prefix))] };
-  return { mintTx, mintConfigTx: mintConfigTx(99, 1n), mintConfig };
+  return { mintTx, mintConfigTx: mintConfigTx(99, { tombstoneBlock: 1n }), mintConfig };
 }
 
 describe("forming a block", () => {
@@ -140,8 +148,6 @@ describe("forming a block", () => {
   });
 
   describe("from previously validated transactions", () => {
-    const proven = payments.map((payment) => ({ ...payment, provenRoots: memberRoots(payment.rootProofs) }));
-
     test("returns the same block", () => {
       const result = form({ transactions: payments });
       expect(form({ transactions: proven })).toEqual(result);
@@ -211,11 +217,6 @@ describe("forming a block", () => {
     ["no inputs", () => form({}, { blockVersion: blockVersion(0) }), "formed"],
     ["a duplicate transaction", () => form({ transactions: [first!, first!] }), "FormBlock"],
     [
-      "a fee token that is not configured",
-      () => form({ transactions: [first!] }, { fees: new Map([[1n, 128n]]) }),
-      "MalformedTx: TokenNotYetConfigured",
-    ],
-    [
       "a fee below the minimum",
       () => form({ transactions: [first!] }, { fees: new Map([[0n, 2n ** 40n]]) }),
       "MalformedTx: TxFeeError",
@@ -226,30 +227,9 @@ describe("forming a block", () => {
       "InvalidLocalMembershipRootElement",
     ],
     [
-      "proofs from two ledger states",
-      () => form({ transactions: [first!, ledger.provenLater(second!)] }),
-      "InvalidLocalMembershipProof",
-    ],
-    ["a duplicate mint nonce", () => form({ mintTxs: [mint(1n, 1), mint(2n, 1)] }), "FormBlock"],
-    [
-      "a mint above its limit",
-      () => form({ mintTxs: [mint(1001n, 1)] }),
-      "MalformedMintingTx: AmountExceedsMintLimit",
-    ],
-    [
-      "a mint with an unrelated configuration",
-      () => form({ mintTxs: [{ ...mint(1n, 1), mintConfig: { ...mintConfig, mintLimit: 2000n } }] }),
-      "FormBlock",
-    ],
-    [
       "a mint of a token without governors",
       () => form({ mintTxs: [mint(1n, 1)] }, { governors: new Map() }),
       "MalformedMintingTx: NoGovernors",
-    ],
-    [
-      "an expired configuration",
-      () => form({ mintConfigTxs: [mintConfigTx(1, 1n)] }),
-      "MalformedMintingTx: TombstoneBlockExceeded",
     ],
     [
       "two invalid transactions, reporting the first",
@@ -275,18 +255,101 @@ describe("forming a block", () => {
       () => form({ mintTxs: [mint(1001n, 1)], mintConfigTxs: [mintConfigTx(1), mintConfigTx(1)] }),
       "MalformedMintingTx: AmountExceedsMintLimit",
     ],
-    [
-      "a duplicate mint configuration nonce",
-      () => form({ mintConfigTxs: [mintConfigTx(1), mintConfigTx(1)] }),
-      "FormBlock",
-    ],
   ])("with %s", (_, attempt, outcome) => {
     expect(rejection(attempt)).toBe(outcome);
+  });
+
+  describe.each([0, 1, 2])("fails if the only defect is at position %i of 3", (i) => {
+    const next = (i + 1) % 3;
+    const { tx } = proven[i]!;
+    const other = proven[next]!.tx;
+    const withPrefix = (changes: Partial<TxPrefix>) => ({
+      tx: { ...tx, prefix: { ...tx.prefix, ...changes } },
+    });
+
+    test.each<[string, Partial<ProvenTx>, string]>([
+      ["has expired", withPrefix({ tombstoneBlock: 1n }), "MalformedTx: TombstoneBlockExceeded"],
+      [
+        "is new and invalid",
+        { ...withPrefix({ inputs: [] }), provenRoots: undefined },
+        "MalformedTx: NoInputs",
+      ],
+      [
+        "pays its fee in an unknown token",
+        withPrefix({ feeTokenId: 5n }),
+        "MalformedTx: TokenNotYetConfigured",
+      ],
+      ["has proofs from a later ledger state", ledger.provenLater(proven[i]!), "InvalidLocalMembershipProof"],
+      [
+        "shares only its second output with another",
+        withPrefix({ outputs: [...tx.prefix.outputs, ...other.prefix.outputs] }),
+        "FormBlock",
+      ],
+      [
+        "shares only its second key image with another",
+        {
+          tx: {
+            ...tx,
+            signature: {
+              ...tx.signature,
+              ringSignatures: [...tx.signature.ringSignatures, ...other.signature.ringSignatures],
+            },
+          },
+        },
+        "FormBlock",
+      ],
+    ])("a transaction that %s", (_, changes, outcome) => {
+      const transactions = proven.with(i, { ...proven[i]!, ...changes });
+      expect(rejection(() => form({ transactions }))).toBe(outcome);
+    });
+
+    const mints = [0, 1, 2].map((nonce) => mint(1n, nonce));
+    test.each<[string, Partial<ConfiguredMintTx>, string]>([
+      ["repeats a nonce", mint(2n, next), "FormBlock"],
+      ["exceeds its limit", mint(1001n, i), "MalformedMintingTx: AmountExceedsMintLimit"],
+      ["has expired", mint(1n, i, { tombstoneBlock: 1n }), "MalformedMintingTx: TombstoneBlockExceeded"],
+      ["has an unrelated configuration", { mintConfig: { ...mintConfig, mintLimit: 2000n } }, "FormBlock"],
+      ["has another token's configuration", mint(1n, i, { tokenId: 2n }), "FormBlock"],
+      [
+        "has a configuration that the governors did not sign",
+        { mintConfigTx: { ...mintConfigTx(99), signature: [] } },
+        "MalformedMintingTx: InvalidSignature",
+      ],
+    ])("a mint that %s", (_, changes, outcome) => {
+      expect(rejection(() => form({ mintTxs: mints.with(i, { ...mints[i]!, ...changes }) }))).toBe(outcome);
+    });
+
+    test.each<[string, MintConfigTx, string]>([
+      ["repeats a nonce", mintConfigTx(next, { totalMintLimit: 1n }), "FormBlock"],
+      ["has expired", mintConfigTx(i, { tombstoneBlock: 1n }), "MalformedMintingTx: TombstoneBlockExceeded"],
+      ["is unsigned", { ...mintConfigTx(i), signature: [] }, "MalformedMintingTx: InvalidSignature"],
+      ["has no governors", mintConfigTx(i, { tokenId: 2n, configs: [] }), "MalformedMintingTx: NoGovernors"],
+    ])("a mint configuration that %s", (_, invalid, outcome) => {
+      const mintConfigTxs = [0, 1, 2].map((nonce) => mintConfigTx(nonce)).with(i, invalid);
+      expect(rejection(() => form({ mintConfigTxs }))).toBe(outcome);
+    });
+  });
+
+  test.each([0, 1, 2])("accepts a mint under configuration %i of 3", (i) => {
+    const configs = [1n, 2n, 3n].map((mintLimit) => ({ ...mintConfig, mintLimit }));
+    const configured = {
+      ...mint(1n, 1),
+      mintConfigTx: mintConfigTx(99, { configs }),
+      mintConfig: configs[i]!,
+    };
+    expect(form({ mintTxs: [configured] }).contents.mintTxs).toEqual([configured.mintTx]);
+  });
+
+  test("accepts the same nonce for different tokens", () => {
+    const mintConfigTxs = [mintConfigTx(1), mintConfigTx(1, { tokenId: 2n, configs: [] })];
+    const { contents } = form({ mintConfigTxs }, { governors: new Map(rules.governors).set(2n, governors) });
+    expect(contents.validatedMintConfigTxs).toHaveLength(2);
   });
 
   test("never decreases the block version", () => {
     const { block } = form({ transactions: payments });
     const older = { ...rules, blockVersion: blockVersion(3) };
     expect(rejection(() => formBlock(block, nothing, ledger.rootElement, older))).toBe("BlockVersion");
+    expect(rejection(() => formBlock(block, nothing, ledger.rootElement, rules))).toBe("formed");
   });
 });

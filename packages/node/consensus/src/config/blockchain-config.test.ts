@@ -57,11 +57,6 @@ describe("validateBlockchainConfig", () => {
       "MobTokenNotAllowed",
     ],
     [
-      "governors with an unreachable threshold",
-      { governors: new Map([[1n, { ...one, threshold: 2 }]]) },
-      "InvalidSignerSet",
-    ],
-    [
       "unsigned governors",
       { governors: new Map([[1n, one]]), governorsSignature: undefined },
       "MissingGovernorsSignature",
@@ -74,13 +69,18 @@ describe("validateBlockchainConfig", () => {
       },
       "InvalidGovernorsSignature",
     ],
-    [
-      "nested governors before block version 3",
-      { governors: new Map([[1n, nested]]), blockVersion: V2 },
-      "NestedMultiSigGovernorsNotSupported",
-    ],
   ])("refuses %s", (_, overrides, code) => {
     expect(() => validateBlockchainConfig(config(overrides))).toThrow(rejection(code));
+  });
+
+  it.each([1n, 2n, 3n])("rejects invalid governors for token %i alone", (tokenId) => {
+    const validate = (signerSet: SignerSet) => () => {
+      const governors = new Map([1n, 2n, 3n].map((id) => [id, id === tokenId ? signerSet : one]));
+      validateBlockchainConfig(config({ governors, blockVersion: V2 }));
+    };
+    expect(validate(one)).not.toThrow();
+    expect(validate({ ...one, threshold: 2 })).toThrow(rejection("InvalidSignerSet"));
+    expect(validate(nested)).toThrow(rejection("NestedMultiSigGovernorsNotSupported"));
   });
 
   it("verifies the signature against the specified trust root", () => {

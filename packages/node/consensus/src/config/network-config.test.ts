@@ -167,10 +167,19 @@ describe("resolveNetworkConfig", () => {
     );
   });
 
-  it("rejects quorum set members whose key is unknown", () => {
-    expect(() =>
-      resolve({ quorum_set: { threshold: 1, members: [{ type: "Node", args: "e.example:1" }] } }),
-    ).toThrow(rejection("UnknownQuorumSetMember"));
+  it.each([0, 1, 2])("rejects a quorum set if only member %i of 3 is invalid", (i) => {
+    const node = (args: string) => ({ type: "Node", args });
+    const innerSet = (threshold: number, ...members: object[]) => ({
+      type: "InnerSet",
+      args: { threshold, members },
+    });
+    const known: object[] = [node("b.example:8443"), node("d.example:8443")];
+    const withMember = (member: object) => () =>
+      resolve({ quorum_set: { threshold: 2, members: known.toSpliced(i, 0, member) } });
+    const unknown = node("e.example:1");
+    expect(withMember(unknown)).toThrow(rejection("UnknownQuorumSetMember"));
+    expect(withMember(innerSet(1, ...known, unknown))).toThrow(rejection("UnknownQuorumSetMember"));
+    expect(withMember(innerSet(1, innerSet(3, ...known)))).toThrow(rejection("InvalidQuorumSet"));
   });
 
   it("rejects a threshold above the number of members at any depth", () => {

@@ -105,6 +105,18 @@ describe("parseTokensConfig", () => {
     expect(() => parseTokensConfig(file(tokens))).toThrow(rejection(code));
   });
 
+  it.each([0, 1, 2])("applies the rules to entry %i of 3", (i) => {
+    const others = [1, 2].map((id) => ({ token_id: id, minimum_fee: 128 }));
+    const parse = (rest: readonly object[], entry: object) => () =>
+      parseTokensConfig(file(rest.toSpliced(i, 0, entry)));
+    expect(parse(others, MOB)).not.toThrow();
+    expect(parse(others, { ...MOB, minimum_fee: 128 })).toThrow(rejection("FeeOutOfBounds"));
+    const valid = [MOB, others[0]!];
+    expect(parse(valid, { token_id: 1, minimum_fee: 256 })).toThrow(rejection("DuplicateTokenConfig"));
+    expect(parse(valid, { token_id: 2 })).toThrow(rejection("MissingMinimumFee"));
+    expect(parse(valid, { ...others[1], allow_any_fee: true })).toThrow(rejection("AllowAnyFeeNotAllowed"));
+  });
+
   it("accepts fees at the bounds, and any fee if allow_any_fee is set", () => {
     for (const token of [
       { token_id: 0, minimum_fee: 10_000 },

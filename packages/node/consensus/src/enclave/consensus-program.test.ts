@@ -211,6 +211,7 @@ describe("a proposed transaction", () => {
         async () => (await propose({ ...payment.tx, feeMapDigest: digest })) instanceof Uint8Array,
       );
     expect(await of(feeMapDigest(DEFAULT_FEE_MAP))).toBe(true);
+    expect(await of(new Uint8Array(0))).toBe(true);
     expect(await of(feeMapDigest(new Map([[0n, 1280n]])))).toBe("FeeMapDigestMismatch");
     expect(await of(new Uint8Array(1))).toBe("FeeMapDigestMismatch");
   });

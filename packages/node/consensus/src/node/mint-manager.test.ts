@@ -1,7 +1,8 @@
-import { blockVersion } from "@mobilecoin-ts/transaction";
+import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
+import { blockVersion, type MintTx } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { MintManager } from "./mint-manager.ts";
-import { appendMints, mintConfigTx, mintTx, TEST_RULES } from "./testing/test-mints.ts";
+import { appendMints, mintConfigTx, mintTx, TEST_RULES, TOKEN } from "./testing/test-mints.ts";
 import { sampleChain, TestStore } from "./testing/test-store.ts";
 
 const STRANGER = new Uint8Array(32).fill(9);
@@ -85,5 +86,50 @@ describe("a mint", () => {
       mintConfig: config.prefix.configs[0],
     });
     expect(manager.configured(mintTx(1, {}, STRANGER))).toBeUndefined();
+  });
+});
+
+describe("with three minters", () => {
+  const minters = [1, 2, 3].map((byte) => new Uint8Array(32).fill(byte));
+  const configs = minters.map((seed) => ({
+    tokenId: TOKEN,
+    signerSet: { individualSigners: [ed25519PublicKey(seed)], multiSigners: [], threshold: 1 },
+    mintLimit: 100n,
+  }));
+  const mintBy = (minter: number, nonce: number, amount: bigint) =>
+    mintTx(nonce, { amount }, minters[minter]);
+  const append = (...txs: MintTx[]) =>
+    appendMints(ledger.store, { mintTxs: txs.map((tx) => manager.configured(tx)!) });
+
+  beforeEach(() => {
+    appendMints(ledger.store, { mintConfigTxs: [mintConfigTx(1, { configs, totalMintLimit: 200n })] });
+  });
+
+  test.each([0, 1, 2])("a mint by minter %i counts against only that minter's limit", (minter) => {
+    append(mintBy(minter, 1, 100n));
+    const codes = minters.map((_, other) => manager.refusalOfMintTx(mintBy(other, 2, 1n))?.code);
+    expect(codes).toEqual(Array(3).fill(undefined).with(minter, "AmountExceedsMintLimit"));
+  });
+
+  test("every mint counts against the total limit", () => {
+    append(mintBy(0, 1, 40n), mintBy(1, 2, 50n), mintBy(2, 3, 60n));
+    expect(manager.remainingLimit(TOKEN)).toBe(50n);
+    expect(manager.refusalOfMintTx(mintBy(0, 4, 50n))).toBeUndefined();
+    expect(manager.refusalOfMintTx(mintBy(0, 4, 51n))).toEqual({ code: "AmountExceedsMintLimit" });
+  });
+
+  test("every nonce in a block is used up for all minters, but not for other tokens", () => {
+    append(mintBy(0, 1, 1n), mintBy(1, 2, 1n), mintBy(2, 3, 1n));
+    for (const nonce of [1, 2, 3]) {
+      expect(manager.refusalOfMintTx(mintBy(0, nonce, 2n))).toEqual({ code: "NonceAlreadyUsed" });
+    }
+    expect(manager.refusalOfMintTx(mintTx(1, { tokenId: 7n }))).toEqual({ code: "NoMatchingMintConfig" });
+    expect(manager.refusalOfMintConfigTx(mintConfigTx(1, { tokenId: 7n }))?.code).toBe("NoGovernors");
+  });
+
+  test("a new configuration revokes the minters that it omits", () => {
+    appendMints(ledger.store, { mintConfigTxs: [mintConfigTx(2, { configs: [configs[1]!] })] });
+    const codes = minters.map((_, minter) => manager.refusalOfMintTx(mintBy(minter, 1, 1n))?.code);
+    expect(codes).toEqual(["NoMatchingMintConfig", undefined, "NoMatchingMintConfig"]);
   });
 });

@@ -235,6 +235,42 @@ describe("a mint configuration transaction", () => {
   });
 });
 
+describe.each([0, 1, 2])("with a defect only at position %i of 3", (i) => {
+  test.each<[string, Partial<MintConfig>, string]>([
+    ["another token", { tokenId: 2n }, "InvalidTokenId"],
+    ["an invalid signer set", { signerSet: { ...signers, threshold: 4 } }, "InvalidSignerSet"],
+    ["a nested signer set at block version 2", { signerSet: nested }, "InvalidSignerSet"],
+  ])("a list of configurations is rejected for %s", (_, changes, expected) => {
+    const configs = [config, config, config].with(i, { ...config, ...changes });
+    expect(configure({ prefix: { configs }, context: { blockVersion: V2 } })).toEqual(code(expected));
+  });
+
+  test("a list of nested signer sets is rejected", () => {
+    const multiSigners = [signers, signers, signers].with(i, { ...signers, threshold: 0 });
+    const configs = [{ ...config, signerSet: { ...nested, multiSigners } }];
+    expect(configure({ prefix: { configs } })).toEqual(code("InvalidSignerSet"));
+  });
+
+  test.each<[string, (digest: Uint8Array) => Uint8Array]>([
+    ["is by an unknown key", (digest) => ed25519Sign(new Uint8Array(32), digest)],
+    ["covers a different message", () => ed25519Sign(SEEDS[i]!, new Uint8Array(32))],
+    ["repeats another signer's", (digest) => ed25519Sign(SEEDS[(i + 1) % 3]!, digest)],
+  ])("a signature that %s does not count toward the threshold", (_, createSignature) => {
+    const signatures = (digest: Uint8Array) => sign(digest, 3).with(i, createSignature(digest));
+    const mintTx = { prefix, signature: signatures(mintTxPrefixHash(prefix)) };
+    const configTx = { prefix: configPrefix, signature: signatures(mintConfigTxPrefixHash(configPrefix)) };
+    const verdicts = (signerSet: SignerSet) => [
+      rejectionsOf(() => validateMintTx(mintTx, { ...config, signerSet }, context)),
+      rejectionsOf(() => validateMintConfigTx(configTx, signerSet, context)),
+    ];
+    expect(verdicts({ ...signers, threshold: 2 })).toEqual([[], []]);
+    expect(verdicts({ ...signers, threshold: 3 })).toEqual([
+      code("InvalidSignature"),
+      code("InvalidSignature"),
+    ]);
+  });
+});
+
 describe("prefix digests", () => {
   test("match 02 section 2.21", () => {
     expect(bytesToHex(mintTxPrefixHash(prefix))).toBe(

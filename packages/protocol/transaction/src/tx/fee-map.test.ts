@@ -43,6 +43,12 @@ describe("a fee map", () => {
     });
   });
 
+  test.each([0, 1, 2])("is rejected if only token %i has an invalid fee", (tokenId) => {
+    const withFee = (fee: bigint) => check(feeMap({ 0: 128n, 1: 128n, 2: 128n, [tokenId]: fee }));
+    expect(withFee(0n)).toMatchObject({ code: "InvalidFeeTooSmall" });
+    expect(withFee(192n)).toMatchObject({ code: "InvalidFeeNotDivisible" });
+  });
+
   test("finally reports a missing fee for token 0", () => {
     expect(check(feeMap({ 1: 128n }))).toMatchObject({ code: "MissingFee" });
     expect(check(new Map())).toMatchObject({ code: "MissingFee" });

@@ -214,6 +214,29 @@ describe("a partial fill", () => {
   });
 });
 
+describe.each([0, 1, 2])("with three outputs in the rules, output %i", (i) => {
+  const prices = [price, offered(eur(30n)), offered(eur(30n))];
+
+  test("must be present if it is required", () => {
+    const requiredOutputs = prices.map(({ revealed }) => revealed.txOut);
+    const rules = plain({ requiredOutputs });
+    expect(verdict(rules, requiredOutputs)).toEqual([]);
+    expect(verdict(rules, requiredOutputs.toSpliced(i, 1))).toEqual(code("MissingRequiredOutput"));
+  });
+
+  test.each<[string, Amount | undefined, string[]]>([
+    ["only needs to be paid in proportion", eur(15n), []],
+    ["must be present", undefined, code("MissingFractionalOutput")],
+    ["must not be underpaid", eur(14n), code("FractionalOutputAmountDoesNotRespectFillFraction")],
+    ["must be in the requested token", usd(15n), code("FractionalOutputTokenIdMismatch")],
+  ])("of a partial fill %s, even if the others are overpaid", (_, paid, expected) => {
+    const rules = partial({ partialFillOutputs: prices.map(({ revealed }) => revealed) });
+    const others = prices.toSpliced(i, 1).map(({ filled }) => filled(eur(30n)));
+    const output = paid === undefined ? [] : [prices[i]!.filled(paid)];
+    expect(verdict(rules, [...others, ...output, change.filled(usd(50n))])).toEqual(expected);
+  });
+});
+
 describe("a revealed amount", () => {
   const { revealed } = change;
   const noAmount: TxOut = { ...revealed.txOut, maskedAmount: undefined };

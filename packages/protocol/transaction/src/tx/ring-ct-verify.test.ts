@@ -40,6 +40,15 @@ function at(version: number): Tx {
   return txs[version];
 }
 
+let threeTokensTx: Tx | undefined;
+
+function threeTokens(): Tx {
+  const amounts = [0n, 7n, 8n].map((tokenId) => ({ value: 10n, tokenId }));
+  const options = { inputs: amounts, outputs: amounts, fee: { value: 0n, tokenId: 0n } };
+  threeTokensTx ??= TestPayment.make(blockVersion(3), options).sign();
+  return threeTokensTx;
+}
+
 function verdict(version: number, tx: Tx, changes: Partial<SignatureRctBulletproofs> = {}): string[] {
   const statement = {
     blockVersion: blockVersion(version),
@@ -268,6 +277,42 @@ describe("a signature is rejected", () => {
     const none = { ...at(3).prefix.outputs[0]!, maskedAmount: undefined };
     expect(verdict(3, withPrefix(at(3), { outputs: [none, at(3).prefix.outputs[1]!] }))).toEqual([
       "txOut: UnknownMaskedAmountVersion",
+    ]);
+  });
+});
+
+describe.each([0, 1, 2])("with three inputs, outputs and tokens, position %i", (i) => {
+  const next = (i + 1) % 3;
+
+  test("is rejected if it has the only invalid ring signature", () => {
+    const { ringSignatures } = threeTokens().signature;
+    const invalid = { ...ringSignatures[i]!, cZero: Scalar.ONE.toBytes() };
+    expect(verdict(3, threeTokens(), { ringSignatures: ringSignatures.with(i, invalid) })).toEqual([
+      "ringCt: RingSignature",
+      "ring-signature: InvalidSignature",
+    ]);
+  });
+
+  test("is rejected if it repeats the key image of a different ring signature", () => {
+    const { ringSignatures } = threeTokens().signature;
+    const repeated = { ...ringSignatures[i]!, keyImage: ringSignatures[next]!.keyImage.slice() };
+    expect(verdict(3, threeTokens(), { ringSignatures: ringSignatures.with(i, repeated) })).toEqual([
+      "ringCt: DuplicateKeyImage",
+    ]);
+  });
+
+  test("is rejected if it has the only invalid range proof", () => {
+    const { rangeProofs } = threeTokens().signature;
+    expect(verdict(3, threeTokens(), { rangeProofs: rangeProofs.with(i, rangeProofs[next]!) })).toEqual([
+      "ringCt: RangeProof",
+      "range-proof: VerificationError",
+    ]);
+  });
+
+  test("passes the AllRingsPresigned check if it is the only input without rules", () => {
+    const others = [0, 1, 2].filter((index) => index !== i);
+    expect(verdict(3, withRules(threeTokens(), ...others), { ringSignatures: [] })).toEqual([
+      "ringCt: LengthMismatch",
     ]);
   });
 });

@@ -1,8 +1,9 @@
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { describe, expect, test } from "vitest";
+import type { Amount } from "../tx-out/amount.ts";
 import type { BlockVersion } from "../tx-out/block-version.ts";
 import { blockVersion } from "../tx-out/block-version.ts";
-import { MAX_TOMBSTONE_BLOCKS } from "../tx-out/constants.ts";
+import { DEFAULT_MINIMUM_FEE, MAX_TOMBSTONE_BLOCKS } from "../tx-out/constants.ts";
 import { maskAmount } from "../tx-out/masked-amount.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
 import type { InputRules } from "./input-rules.ts";
@@ -57,14 +58,27 @@ function withProof(
   of: TestPayment,
   mutate: (proof: TxOutMembershipProof) => TxOutMembershipProof,
   position = 4,
+  inputIndex = 0,
 ): TestPayment {
-  return of.withInput(0, (input) => ({
+  return of.withInput(inputIndex, (input) => ({
     ...input,
     proofs: input.proofs.map((proof, i) => (i === position ? mutate(proof) : proof)),
   }));
 }
 
-const swapFirstTwo = <T>([first, second, ...rest]: readonly T[]): T[] => [second!, first!, ...rest];
+const swapWithNext = <T>(list: readonly T[], i: number): T[] => list.toSpliced(i, 2, list[i + 1]!, list[i]!);
+const swapFirstTwo = <T>(list: readonly T[]): T[] => swapWithNext(list, 0);
+
+const withWrongSibling = (proof: TxOutMembershipProof): TxOutMembershipProof => ({
+  ...proof,
+  elements: proof.elements.with(1, { ...proof.elements[1]!, hash: new Uint8Array(32) }),
+});
+
+const withTokenId = (of: TestPayment, length: number, index = 0): TestPayment =>
+  of.withOutput(index, (output) => ({
+    ...output,
+    maskedAmount: { ...output.maskedAmount!, maskedTokenId: new Uint8Array(length) },
+  }));
 
 describe("a payment is valid", () => {
   test.each(V)("at block version %i, including after encoding and decoding", (version) => {
@@ -128,7 +142,7 @@ describe("before the signature check, a transaction is rejected", () => {
   });
 
   test("for a duplicate ring member, within an input or across inputs", () => {
-    const [first, second] = at(3).prefix.inputs;
+    const [first] = at(3).prefix.inputs;
     expect(unsigned(withRing(at(3), 0, ([a, , ...rest]) => [a!, a!, ...rest]))).toEqual(
       code("DuplicateRingElements"),
     );
@@ -151,7 +165,6 @@ describe("before the signature check, a transaction is rejected", () => {
       const twice = withRing(both, 0, ([a, , ...rest]) => [a!, a!, ...rest]);
       expect(unsigned(twice)).toEqual(code("DuplicateRingElements"));
     }
-    expect(second).toBeDefined();
   });
 
   test("for unsorted rings, then for unsorted inputs", () => {
@@ -203,7 +216,7 @@ describe("before the signature check, a transaction is rejected", () => {
     ]);
   });
 
-  test("for membership proofs that are malformed or lead to a different root", () => {
+  test("for membership proofs that are malformed or prove a different output", () => {
     for (const [mutate, reason] of [
       [(proof: TxOutMembershipProof) => ({ ...proof, highestIndex: 0n }), "HighestIndexMismatch"],
       [(proof: TxOutMembershipProof) => ({ ...proof, elements: [] }), "MissingLeafHash"],
@@ -229,13 +242,6 @@ describe("before the signature check, a transaction is rejected", () => {
         `membership: ${reason}`,
       ]);
     }
-    const otherSibling = withProof(at(3), (proof) => ({
-      ...proof,
-      elements: proof.elements.map((element, i) =>
-        i === 1 ? { ...element, hash: new Uint8Array(32) } : element,
-      ),
-    }));
-    expect(unsigned(otherSibling)).toEqual(code("InvalidTxOutMembershipProof"));
     // An output that is not in the ledger at all.
     const stranger = withRing(at(3), 0, (ring) =>
       ring.map((out, i) => (i === 4 ? { ...out, eMemo: new Uint8Array(66) } : out)),
@@ -244,11 +250,6 @@ describe("before the signature check, a transaction is rejected", () => {
       ...code("MembershipProofValidationError"),
       "membership: IncorrectLeafHash",
     ]);
-  });
-
-  test("for an output with an unknown masked amount version", () => {
-    const mutated = at(3).withOutput(1, (output) => ({ ...output, maskedAmount: undefined }));
-    expect(unsigned(mutated)).toEqual(code("UnknownMaskedAmountVersion"));
   });
 
   test("for a ring member with an unknown masked amount version, even if it is in the ledger", () => {
@@ -329,11 +330,6 @@ describe("a transaction is rejected", () => {
   });
 
   test("if masked token ids are missing from block version 2 onward, or present earlier", () => {
-    const withTokenId = (of: TestPayment, length: number, index = 0): TestPayment =>
-      of.withOutput(index, (output) => ({
-        ...output,
-        maskedAmount: { ...output.maskedAmount!, maskedTokenId: new Uint8Array(length) },
-      }));
     for (const version of [2, 3, 4]) {
       expect(withTokenId(at(version), 0).rejections()).toEqual(code("MissingMaskedTokenId"));
       expect(withTokenId(at(version), 7).rejections()).toEqual(code("MissingMaskedTokenId"));
@@ -376,6 +372,93 @@ describe("a transaction is rejected", () => {
       });
       expect(early.rejections({}, tx)).toEqual(code("InputRulesNotAllowed"));
     }
+  });
+});
+
+describe("with three inputs and three outputs, a transaction is rejected", () => {
+  const cache: TestPayment[] = [];
+  const three = (version = 3): TestPayment =>
+    (cache[version] ??= TestPayment.make(blockVersion(version), {
+      inputs: Array<Amount>(3).fill(mob(DEFAULT_MINIMUM_FEE)),
+      outputs: [mob(0n), mob(DEFAULT_MINIMUM_FEE), mob(DEFAULT_MINIMUM_FEE)],
+    }));
+
+  describe.each([0, 1, 2])("if the only defect is at position %i", (i) => {
+    const next = (i + 1) % 3;
+    const ring = (mutate: (ring: readonly TxOut[]) => readonly TxOut[]) => withRing(three(), i, mutate);
+    const output = (version: number, changes: Partial<TxOut>) =>
+      three(version).withOutput(i, (old) => ({ ...old, ...changes }));
+
+    test.each<[string, () => TestPayment, string]>([
+      ["a ring of 12", () => ring((old) => [...old, old[0]!]), "ExcessiveRingSize"],
+      ["a ring of 10", () => ring((old) => old.slice(1)), "InsufficientRingSize"],
+      [
+        "a member of another ring",
+        () => ring((old) => old.with(10, three().prefix.inputs[next]!.ring[0]!)),
+        "DuplicateRingElements",
+      ],
+      [
+        "a repeated member in an input with rules",
+        () => {
+          const { inputs } = ring((old) => old.with(10, old[0]!)).prefix;
+          return three().with({ inputs: inputs.map((input) => ({ ...input, inputRules: NO_RULES })) });
+        },
+        "DuplicateRingElements",
+      ],
+      ["a ring that starts unsorted", () => ring(swapFirstTwo), "UnsortedRingElements"],
+      ["a ring that ends unsorted", () => ring((old) => swapWithNext(old, 9)), "UnsortedRingElements"],
+      [
+        "a missing proof",
+        () => three().withInput(i, (input) => ({ ...input, proofs: input.proofs.slice(0, -1) })),
+        "MissingTxOutMembershipProof",
+      ],
+      [
+        "a first proof with a different root",
+        () => withProof(three(), withWrongSibling, 0, i),
+        "InvalidTxOutMembershipProof",
+      ],
+      [
+        "a last proof with a different root",
+        () => withProof(three(), withWrongSibling, 10, i),
+        "InvalidTxOutMembershipProof",
+      ],
+      [
+        "an output without an amount",
+        () => output(3, { maskedAmount: undefined }),
+        "UnknownMaskedAmountVersion",
+      ],
+    ])("before the signature check: %s", (_, create, expected) => {
+      expect(unsigned(create())).toEqual(code(expected));
+    });
+
+    test.each<[string, () => TestPayment, string]>([
+      [
+        "the public key of another output",
+        () => output(2, { publicKey: three(2).prefix.outputs[next]!.publicKey }),
+        "DuplicateOutputPublicKey",
+      ],
+      ["a missing memo", () => output(1, { eMemo: undefined }), "MissingMemo"],
+      ["a memo at block version 0", () => output(0, { eMemo: new Uint8Array(66) }), "MemosNotAllowed"],
+      ["a missing token id", () => withTokenId(three(2), 0, i), "MissingMaskedTokenId"],
+      ["a token id at block version 1", () => withTokenId(three(1), 8, i), "MaskedTokenIdNotAllowed"],
+      [
+        "violated rules, next to an input with satisfied rules",
+        () =>
+          three()
+            .withRules(next, NO_RULES)
+            .withRules(i, { ...NO_RULES, maxTombstoneBlock: 1n }),
+        "InputRule",
+      ],
+    ])("after the signature check: %s", (_, create, expected) => {
+      expect(create().rejections().slice(0, 1)).toEqual(code(expected));
+    });
+  });
+
+  test.each([0, 1])("if only position %i and the next one are out of order", (i) => {
+    const inputs = swapWithNext(three().prefix.inputs, i);
+    expect(unsigned(three().with({ inputs }))).toEqual(code("UnsortedInputs"));
+    const outputs = swapWithNext(three().outputs, i);
+    expect(three().withOutputs(outputs).rejections()).toEqual(code("UnsortedOutputs"));
   });
 });
 
