@@ -191,8 +191,20 @@ describe("the block signing key", () => {
 });
 
 describe("a proposed transaction", () => {
-  test("is described to the host", async () => {
-    const { tx } = payment;
+  test("is described to the host with all of its inputs and outputs", async () => {
+    const txs = payments.map(({ tx }) => tx);
+    const tx: Tx = {
+      ...payment.tx,
+      prefix: {
+        ...payment.tx.prefix,
+        inputs: txs.flatMap(({ prefix }) => prefix.inputs),
+        outputs: txs.flatMap(({ prefix }) => prefix.outputs),
+      },
+      signature: {
+        ...payment.tx.signature,
+        ringSignatures: txs.flatMap(({ signature }) => signature.ringSignatures),
+      },
+    };
     const context = await program.clientTxPropose(client.encrypt(tx));
     expect(context).toEqual({
       locallyEncryptedTx: context.locallyEncryptedTx,
@@ -200,7 +212,7 @@ describe("a proposed transaction", () => {
       highestIndices: tx.prefix.inputs.flatMap(({ proofs }) =>
         proofs.map(({ highestIndex }) => highestIndex),
       ),
-      keyImages: keyImagesOf(tx.signature),
+      keyImages: txs.flatMap(({ signature }) => keyImagesOf(signature)),
       outputPublicKeys: tx.prefix.outputs.map(({ publicKey }) => publicKey),
     });
   });
@@ -319,11 +331,6 @@ describe("well-formedness", () => {
       ["MalformedTx", "TokenNotYetConfigured"],
     ],
     [
-      "an output in a token with no minimum fee",
-      () => check({ ...payment.tx, signature: { ...payment.tx.signature, outputTokenIds: [5n] } }),
-      ["MalformedTx", "TokenNotYetConfigured"],
-    ],
-    [
       "a fee that differs from the signed one",
       () => check(tampered({ fee: 1n })),
       ["MalformedTx", "InvalidTransactionSignature"],
@@ -341,6 +348,12 @@ describe("well-formedness", () => {
     ],
   ])("with %s", async (_, attempt, outcome) => {
     expect(await describeError(attempt)).toEqual(outcome);
+  });
+
+  test.each([0, 1, 2])("fails if only output %i of 3 is in a token with no minimum fee", async (i) => {
+    const signature = { ...payment.tx.signature, outputTokenIds: [0n, 0n, 0n].with(i, 5n) };
+    const outcome = await describeError(() => check({ ...payment.tx, signature }));
+    expect(outcome).toEqual(["MalformedTx", "TokenNotYetConfigured"]);
   });
 
   test("is checked independently for each transaction in a batch", async () => {

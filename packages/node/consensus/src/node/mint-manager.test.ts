@@ -1,6 +1,7 @@
 import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
+import { LedgerError } from "@mobilecoin-ts/ledger";
 import { blockVersion, type MintTx } from "@mobilecoin-ts/transaction";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { MintManager } from "./mint-manager.ts";
 import { appendMints, mintConfigTx, mintTx, TEST_RULES, TOKEN } from "./testing/test-mints.ts";
 import { sampleChain, TestStore } from "./testing/test-store.ts";
@@ -78,6 +79,7 @@ describe("a mint", () => {
 
   test("counts against the configuration that allows it", () => {
     expect(manager.configured(mintTx(1))).toBeUndefined();
+    expect(manager.remainingLimit(TOKEN)).toBe(0n);
     const config = mintConfigTx(1);
     appendMints(ledger.store, { mintConfigTxs: [config] });
     expect(manager.configured(mintTx(1))).toEqual({
@@ -86,6 +88,20 @@ describe("a mint", () => {
       mintConfig: config.prefix.configs[0],
     });
     expect(manager.configured(mintTx(1, {}, STRANGER))).toBeUndefined();
+  });
+
+  test("is neither accepted nor rejected if the ledger cannot be read", () => {
+    appendMints(ledger.store, { mintConfigTxs: [mintConfigTx(1)] });
+    const lookUp = vi.spyOn(ledger.store, "activeMintConfigForMintTx");
+    const failWith = (error: Error) =>
+      lookUp.mockImplementation(() => {
+        throw error;
+      });
+    failWith(new Error("I/O error"));
+    expect(() => manager.refusalOfMintTx(mintTx(1))).toThrow("I/O error");
+    expect(() => manager.configured(mintTx(1))).toThrow("I/O error");
+    failWith(new LedgerError("store", "InvalidMintConfig", "inconsistent"));
+    expect(() => manager.refusalOfMintTx(mintTx(1))).toThrow("inconsistent");
   });
 });
 

@@ -46,11 +46,40 @@ describe("inserting a transaction", () => {
   test.each([0, 1, 2])("rejects it until the ledger has the output that proof %i refers to", async (i) => {
     const count = ledger.store.txOutCount();
     const early = { ...txContext(1), highestIndices: [0n, 1n, count - 1n].with(i, count) };
-    await expect(manager.insert(early)).rejects.toMatchObject({ result: "LedgerTxOutIndexOutOfBounds" });
+    await expect(manager.insert(early)).rejects.toMatchObject({
+      code: "TransactionRefused",
+      result: "LedgerTxOutIndexOutOfBounds",
+    });
     expect(txsAreWellFormed).not.toHaveBeenCalled();
     ledger.store.appendBlock(chain[2]!);
     await manager.insert(early);
     expect(manager.has(early.txHash)).toBe(true);
+  });
+
+  test("sends the enclave the ledger's proof for each ring member", async () => {
+    const highestIndices = [5n, 3n, 5n, 9n];
+    await manager.insert({ ...txContext(1), highestIndices });
+    const { blockIndex, txs } = txsAreWellFormed.mock.calls[0]![0];
+    expect(blockIndex).toBe(1n);
+    expect(txs[0]?.proofs).toEqual(ledger.store.membershipProofs(highestIndices));
+  });
+
+  test("rejects it if the ledger's proofs cannot be read", async () => {
+    vi.spyOn(ledger.store, "membershipProofs").mockImplementation(() => {
+      throw new Error("I/O error");
+    });
+    await expect(manager.insert(txContext(1))).rejects.toMatchObject({ code: "Ledger", result: "Ledger" });
+  });
+
+  test("reports a separate result for each transaction in a batch", async () => {
+    const early = { ...txContext(2), highestIndices: [ledger.store.txOutCount()] };
+    const contexts = [txContext(0), txContext(1), early, txContext(3)];
+    const results = await Promise.allSettled(contexts.map((context) => manager.insert(context)));
+    expect(txsAreWellFormed.mock.lastCall?.[0].txs.length).toBeGreaterThan(1);
+    expect(results.map(({ status }) => status)).toEqual(["fulfilled", "fulfilled", "rejected", "fulfilled"]);
+    expect(contexts.map(({ txHash }) => manager.knownContext(txHash)?.txHash)).toEqual(
+      contexts.map((context) => (context === early ? undefined : context.txHash)),
+    );
   });
 
   test("reads no more ledger proofs than a valid transaction needs", async () => {
