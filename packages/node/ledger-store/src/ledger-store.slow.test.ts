@@ -161,8 +161,8 @@ describe("ledger store", () => {
         "MissingMaskedAmount",
       ],
       [
-        "that repeats an output from an earlier block",
-        () => rebuilt(next, {}, { outputs: [chain[0]!.contents.outputs[0]!] }),
+        "that repeats one output from an earlier block",
+        () => rebuilt(next, {}, { outputs: [...outputs, chain[0]!.contents.outputs[0]!] }),
         "DuplicateOutputPublicKey",
       ],
       [
@@ -190,9 +190,10 @@ describe("ledger store", () => {
       );
     });
 
-    test("that reuses a key image", () => {
+    test.each([0, 1, 2])("that reuses only key image %i of 3", (i) => {
       append(chain[0]!, next);
-      const again = rebuilt(chain[2]!, {}, { keyImages: next.contents.keyImages });
+      const unspent = [1, 2, 3].map((byte): Uint8Array => new Uint8Array(32).fill(byte));
+      const again = rebuilt(chain[2]!, {}, { keyImages: unspent.with(i, next.contents.keyImages[0]!) });
       expect(rejectionOf(again)).toBe("KeyImageAlreadySpent");
     });
 
@@ -317,10 +318,13 @@ describe("minting in the ledger store", () => {
     expect(minted()).toEqual([9n, 0n]);
   });
 
-  test("rejects a mint if the active configurations do not match the transaction that set them", async () => {
-    append(next(configure([mintConfig(1, 10n)], 70n, 1), 20));
+  test.each([
+    ["one of them has a different limit", [mintConfig(1, 10n), mintConfig(2, 1000n)]],
+    ["there is an extra one", [mintConfig(1, 10n), mintConfig(2, 10n), mintConfig(3, 10n)]],
+  ])("rejects a mint if the active configurations are damaged: %s", async (_, stored) => {
+    append(next(configure([mintConfig(1, 10n), mintConfig(2, 10n)], 70n, 1), 20));
     const damaged = {
-      configs: [{ mintConfig: mintConfig(1, 1000n), totalMinted: 0n }],
+      configs: stored.map((config) => ({ mintConfig: config, totalMinted: 0n })),
       mintConfigTx: store.activeMintConfigs(1n)!.mintConfigTx,
     };
     const mint = next({ mintTxs: [signedMint(8n, 1, 1)] }, 21);

@@ -74,8 +74,9 @@ const configOf = (limit: number): MintConfig => ({
   mintLimit: BigInt(limit),
 });
 
-/** Gives every mint a separate configuration so that the mints do not conflict. */
-const ownConfig = ({ prefix }: MintTx) => configOf(1000 * Number(prefix.tokenId) + prefix.nonce[0]!);
+/** Gives every mint a separate configuration, even if its nonce is the same as another's. */
+const ownConfig = ({ prefix }: MintTx) =>
+  configOf(1_000_000 * Number(prefix.amount) + 1000 * Number(prefix.tokenId) + prefix.nonce[0]!);
 
 const mints = (txs: readonly MintTx[]) => txs.map((any): ConsensusValue => ({ kind: "mintTx", tx: any }));
 const mintConfigs = (txs: readonly MintConfigTx[]) =>
@@ -97,6 +98,15 @@ describe("combineValues", () => {
     expect(
       combineTxs([tx(1, 9, [1, 2]), tx(2, 8, [2], [7]), tx(3, 7, [3], [7]), tx(4, 6, [4], [7])]),
     ).toEqual([0, 2]);
+  });
+
+  it.each([0, 1, 2])("skips a transaction that shares only key image or output key %i of 3", (i) => {
+    const first = tx(1, 9, [1, 2, 3], [1, 2, 3]);
+    const distinct = [4, 5, 6];
+    const overlapping = distinct.with(i, i + 1);
+    expect(combineTxs([first, tx(2, 8, distinct, distinct)])).toEqual([0, 1]);
+    expect(combineTxs([first, tx(2, 8, overlapping, distinct)])).toEqual([0]);
+    expect(combineTxs([first, tx(2, 8, distinct, overlapping)])).toEqual([0]);
   });
 
   it("includes at most 5000 transactions", () => {

@@ -134,6 +134,12 @@ describe("with three minters", () => {
     expect(manager.refusalOfMintTx(mintBy(0, 4, 51n))).toEqual({ code: "AmountExceedsMintLimit" });
   });
 
+  test("a mint of 0 can be appended, even at the limit", () => {
+    append(mintBy(0, 1, 100n));
+    append(mintBy(0, 2, 0n));
+    expect(manager.remainingLimit(TOKEN)).toBe(100n);
+  });
+
   test("every nonce in a block is used up for all minters, but not for other tokens", () => {
     append(mintBy(0, 1, 1n), mintBy(1, 2, 1n), mintBy(2, 3, 1n));
     for (const nonce of [1, 2, 3]) {

@@ -23,8 +23,12 @@ beforeEach(() => {
 afterEach(() => ledger[Symbol.asyncDispose]());
 
 /** Makes the enclave report a transaction with these properties as well-formed. */
-async function insert(number: number, properties: Partial<WellFormedProperties> = {}): Promise<TxContext> {
-  const context = txContext(number);
+async function insert(
+  number: number,
+  properties: Partial<WellFormedProperties> = {},
+  locallyEncryptedTx = txContext(number).locallyEncryptedTx,
+): Promise<TxContext> {
+  const context = { ...txContext(number), locallyEncryptedTx };
   txsAreWellFormed.mockImplementationOnce(async (batch) => {
     const [outcome] = await findAllWellFormed(batch);
     if (outcome?.kind !== "wellFormed") throw new Error("expected a well-formed transaction");
@@ -140,6 +144,13 @@ describe.each([0, 1, 2])("with a conflict at position %i of 3", (position) => {
     expect(manager.refusalOf(txHash)).toBeUndefined();
     ledger.store.appendBlock(chain[2]!);
     expect(manager.refusalOf(txHash)).toBe(conflict.rejection);
+  });
+
+  test.each(conflicts)("stops counting a transaction as pending once $name", async (conflict) => {
+    await insert(1, conflict.properties, new Uint8Array(2 ** 29));
+    await expect(manager.insert(txContext(2))).rejects.toMatchObject({ code: "OverCapacity" });
+    manager.settle(contents);
+    await manager.insert(txContext(2));
   });
 });
 
