@@ -155,3 +155,25 @@ describe("with three minters", () => {
     expect(codes).toEqual(["NoMatchingMintConfig", undefined, "NoMatchingMintConfig"]);
   });
 });
+
+test.each([
+  ["a copy of the first one adds nothing", 100n, [60n, 40n]],
+  ["a different one adds its limit", 101n, [60n, 100n, 40n]],
+])("of two configurations for one minter, %s", (_, secondLimit, expected) => {
+  const config = { ...(mintConfigTx(1).prefix.configs[0] ?? expect.unreachable()), mintLimit: 100n };
+  const configs = [config, { ...config, mintLimit: secondLimit }];
+  appendMints(ledger.store, { mintConfigTxs: [mintConfigTx(1, { configs, totalMintLimit: 1000n })] });
+
+  const minted: bigint[] = [];
+  for (const [nonce, amount] of [60n, 100n, 40n, 5n].entries()) {
+    const tx = mintTx(nonce, { amount });
+    const rejection = manager.refusalOfMintTx(tx);
+    if (rejection !== undefined) {
+      expect(rejection).toEqual({ code: "AmountExceedsMintLimit" });
+      continue;
+    }
+    appendMints(ledger.store, { mintTxs: [manager.configured(tx) ?? expect.unreachable()] });
+    minted.push(amount);
+  }
+  expect(minted).toEqual(expected);
+});

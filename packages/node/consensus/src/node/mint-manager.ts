@@ -1,10 +1,13 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import {
   type BlockVersion,
   type GovernorsMap,
+  type MintConfig,
   type MintConfigTx,
   type MintTx,
+  mintConfigCodec,
   TransactionError,
   validateMintConfigTx,
   validateMintTx,
@@ -54,7 +57,10 @@ export class MintManager {
     if (this.#store.mintConfigNonceBlock(nonce, tokenId) !== undefined) return { code: "NonceAlreadyUsed" };
     const governors = this.#governors.get(tokenId);
     if (governors === undefined) return { code: "NoGovernors", detail: { tokenId } };
-    return catchRejection(() => validateMintConfigTx(tx, governors, this.#context()));
+    return catchRejection(() => {
+      validateMintConfigTx(tx, governors, this.#context());
+      return undefined;
+    });
   }
 
   /** Returns the reason that the mint cannot currently be appended, or undefined if it is valid. */
@@ -64,7 +70,20 @@ export class MintManager {
     return catchRejection(() => {
       const { mintConfig } = this.#store.activeMintConfigForMintTx(tx);
       validateMintTx(tx, mintConfig, this.#context());
+      return this.#exceedsFirstCopy(tx, mintConfig) ? { code: "AmountExceedsMintLimit" } : undefined;
     });
+  }
+
+  /**
+   * Returns whether a mint needs the second copy of a configuration that is listed twice. The reference accepts it,
+   * but the ledger charges the first copy, so the mint would escape the total limit or stop every node at its block.
+   */
+  #exceedsFirstCopy({ prefix }: MintTx, config: MintConfig): boolean {
+    const encoded = mintConfigCodec.encode(config);
+    const first = this.#store
+      .activeMintConfigs(prefix.tokenId)
+      ?.configs.find(({ mintConfig }) => equalBytes(mintConfigCodec.encode(mintConfig), encoded));
+    return first !== undefined && first.totalMinted + prefix.amount > config.mintLimit;
   }
 
   /**
@@ -97,10 +116,9 @@ export class MintManager {
   }
 }
 
-function catchRejection(validate: () => void): MintRejection | undefined {
+function catchRejection(validate: () => MintRejection | undefined): MintRejection | undefined {
   try {
-    validate();
-    return undefined;
+    return validate();
   } catch (error) {
     if (error instanceof LedgerError) {
       if (error.code === "MintLimitExceeded") return { code: "AmountExceedsMintLimit" };
