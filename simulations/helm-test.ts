@@ -6,20 +6,20 @@ import { listMissing } from "../scripts/test-run/requirements.ts";
 import { check, type Outcome, resultLine } from "./deployment/results.ts";
 import { ControlPlane, LOGS } from "./helm/control-plane.ts";
 import { Installation } from "./helm/installation.ts";
-import { adopt, apply, install, upgrade } from "./helm/scenarios.ts";
+import { adopt, apply, install, stores, upgrade } from "./helm/scenarios.ts";
 import { maintenance, validators } from "./helm/validators.ts";
 
 const USAGE = `usage: npm run -s simulate -- helm [--only TEXT]
 
 Tests the Helm chart against a temporary Kubernetes control plane on loopback. Logs go to ${LOGS}.
 Requires Helm 4, kubectl, etcd, kube-apiserver and kube-controller-manager.
-  --only TEXT  run the scenarios whose name contains this text, such as validators, install, upgrade, adopt, apply or adopt-sgx
+  --only TEXT  run the scenarios whose name contains this text, such as validators, install, stores, upgrade, adopt, apply or adopt-sgx
 `;
 
 const { values } = parseArgs({
   options: { only: { type: "string", default: "" }, help: { type: "boolean", short: "h", default: false } },
 });
-const scenarios = [validators, install, upgrade, adopt, apply]
+const scenarios = [validators, install, stores, upgrade, adopt, apply]
   .flatMap((checks) => EXAMPLES.map((example) => ({ name: `${checks.name}-${example}`, example, checks })))
   .concat({ name: "validators-maintenance", example: "simulated", checks: maintenance })
   .filter(({ name }) => name.includes(values.only));

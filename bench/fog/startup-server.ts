@@ -33,6 +33,7 @@ export async function startServer(kind: ServerKind, flags: readonly string[]) {
     `--client-responder-id=${responderId}`,
     `--development-root=${join(directory, "attestation")}`,
     `--seal-folder=${join(directory, "seal")}`,
+    ...(kind === "view" ? [] : ["--oblivious-outputs=off"]),
     ...flags,
   ];
   const startedAt = performance.now();

@@ -12,7 +12,7 @@ enclaves: simulated
 storageClass: ""
 # Adds the Namespace to the output of `helm template`. For `helm install`, the namespace must already exist.
 renderNamespace: false
-# The namespace of Prometheus, whose pods may connect to the unauthenticated admin ports.
+# The namespace of Prometheus, whose pods may connect to the admin ports.
 monitoringNamespace: monitoring
 # Lets servers of the same kind run on one machine, whose failure then stops all of them. Use it only for practice.
 shareMachines: false
@@ -96,9 +96,12 @@ fog:
   # With two or more `storeReplicas` for each range, restarting a store is not an outage. Before you change this value in an
   # existing installation, see docs/operators/kubernetes-upgrades.md.
   view: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1 }
-  # With `obliviousOutputs`, each ledger router holds up to that many outputs in its enclave, at about 700 bytes each, so that its
-  # machine does not learn ring members (--oblivious-outputs). On SGX, sign the enclave with the same value. 0 turns it off.
-  ledger: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1, obliviousOutputs: 0 }
+  # You must add `obliviousOutputs` (--oblivious-outputs). With a number, each ledger router holds up to that many outputs in its
+  # enclave, at about 700 bytes each, so that its machine does not learn ring members. With `off`, the machine sees them.
+  # On SGX, sign the enclave with the same value.
+  ledger: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1 }
+  # Lets new pod settings restart stores that have no replicas. Wallets cannot sync until they have reloaded.
+  allowStoreDowntime: false
   report: { replicas: 2 }
   ingest:
     replicas: 2

@@ -34,6 +34,16 @@ function renderSpecs(chart: string, values: object) {
   return new Map(objects.map(({ kind, metadata, spec }) => [`${kind}/${metadata.name}`, spec]));
 }
 
+/** Applies the upgrade step for values without an output capacity, which keeps their behavior. */
+function stateOutputCapacity(values: object): object {
+  const ledger = z
+    .looseObject({ obliviousOutputs: z.union([z.number(), z.string()]).default(0) })
+    .prefault({});
+  const { fog } = z.object({ fog: z.looseObject({ ledger }).prefault({}) }).parse(values);
+  const obliviousOutputs = fog.ledger.obliviousOutputs || "off";
+  return { ...values, fog: { ...fog, ledger: { ...fog.ledger, obliviousOutputs } } };
+}
+
 /** An ingress may gain paths, but must keep each one that it had. */
 function allowNewPaths(spec: object): object {
   const rule = z.looseObject({ http: z.object({ paths: z.array(z.looseObject({})) }) });
@@ -89,7 +99,7 @@ describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ v
 
     for (const own of [{}, defaults, { fog }, ...EXAMPLES.map((name) => read(`examples/${name}.yaml`))]) {
       const values = { image: defaults.image, objectStore: { image: objectStore.image }, ...own };
-      const current = renderSpecs(CHART, values);
+      const current = renderSpecs(CHART, stateOutputCapacity(values));
       for (const [name, { template, ...spec }] of renderSpecs(chart, values)) {
         // This policy gains a port for each new metrics endpoint.
         if (name === "NetworkPolicy/metrics") continue;

@@ -33,7 +33,7 @@ async function helpOf(command: string): Promise<string> {
 }
 
 function takes(help: string, name: string): boolean {
-  return name.startsWith("--") ? help.includes(` ${name} `) : new RegExp(`env: ${name}\\b`).test(help);
+  return name.startsWith("--") ? help.includes(` ${name} `) : new RegExp(`(env: |\\$)${name}\\b`).test(help);
 }
 
 test.each(["alerts.md", "fog-alerts.md"])("%s contains no Prometheus template expressions", (page) => {

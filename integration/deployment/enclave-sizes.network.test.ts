@@ -31,7 +31,7 @@ test.each([
   ["fog-view --size-gib 8", 8, 32],
   ["fog-view --workers 1", 16, 32],
   ["fog-view --workers 4", 32, 36],
-  ["fog-ledger", 8, 32],
+  ["fog-ledger --oblivious-outputs off", 8, 32],
 ])("the manifest for %s has %i GiB and %i threads", async (flags, gib, threads) => {
   const { sgx } = parse((await generate(flags)).out);
   expect(sgx).toMatchObject({ enclave_size: `${gib * 1024}M`, max_threads: threads });
@@ -64,7 +64,7 @@ test.each([
 });
 
 test.each([
-  ["fog-ledger", /is for another program or release/],
+  ["fog-ledger --oblivious-outputs off", /is for another program or release/],
   ["fog-view", /ENOENT/],
 ])("a view server checks the bundle in the manifest for %s", async (program, message) => {
   const manifestFile = join(directory.path, `${program}.manifest.sgx`);

@@ -135,11 +135,22 @@ test.each([
 
 test("automatic failover is off by default, and on in the example", () => {
   expect(render({}).server("StatefulSet/fog-ingest")).toMatchObject({ MC_AUTOMATIC_FAILOVER: "true" });
-  expect(JSON.stringify([...renderChart(undefined, {})])).not.toContain("MC_AUTOMATIC_FAILOVER");
+  expect(JSON.stringify([...renderChart("laptop", {})])).not.toContain("MC_AUTOMATIC_FAILOVER");
 });
 
-test("oblivious outputs are off by default, and only the ledger routers hold them", () => {
-  expect(JSON.stringify([...renderChart(undefined, {})])).not.toContain("MC_OBLIVIOUS_OUTPUTS");
+test("only ingest and the overseer get the admin token, which rendered files never contain", () => {
+  const objects = readExample(join(root, "deploy"), "simulated");
+  const holders = objects
+    .flatMap((object) => templateOf(object) ?? [])
+    .flatMap(containersOf)
+    .filter(({ env }) => env.some(({ name }) => name === "MC_ADMIN_TOKEN"));
+  expect(holders.map(({ name }) => name).sort()).toEqual(["fog-ingest-server", "fog-overseer"]);
+  expect(JSON.stringify(objects)).not.toContain('"kind":"Secret"');
+});
+
+test("oblivious outputs have no default, and only the ledger routers hold them", () => {
+  expect(() => renderChart(undefined, {})).toThrow("set fog.ledger.obliviousOutputs");
+  expect(renderChart(undefined, { fog: { enabled: false } }).size).toBeGreaterThan(0);
   const { server } = render({});
   expect(server("StatefulSet/fog-ledger")).toMatchObject({
     MC_OBLIVIOUS_OUTPUTS: "12582912",
@@ -147,8 +158,12 @@ test("oblivious outputs are off by default, and only the ledger routers hold the
   });
   for (const workload of ["Deployment/fog-view", "StatefulSet/key-image-store-0"])
     expect(server(workload)).not.toHaveProperty("MC_OBLIVIOUS_OUTPUTS");
-  const off = render({ fog: { ledger: { obliviousOutputs: 0 } } });
-  expect(off.server("StatefulSet/fog-ledger")).toMatchObject({ memory: "2Gi" });
+  // Helm reads an unquoted off as false.
+  for (const obliviousOutputs of ["off", false]) {
+    const router = render({ fog: { ledger: { obliviousOutputs } } }).server("StatefulSet/fog-ledger");
+    expect(router).toMatchObject({ MC_NO_OBLIVIOUS_OUTPUTS: "true", memory: "2Gi" });
+    expect(router).not.toHaveProperty("MC_OBLIVIOUS_OUTPUTS");
+  }
 });
 
 test("on SGX, the ledger enclave must have room for both of its maps", () => {
@@ -317,6 +332,8 @@ test.each([
   [{ fog: { shards: ["0-10", "11-20"] } }, "starts at 10, got 11-20"],
   [{ fog: { shards: ["0-10", "11-"] } }, "starts at 10, got 11-"],
   [{ fog: { shards: ["0-", "10-"] } }, "only the last range"],
+  [{ fog: { ledger: { obliviousOutputs: 0 } } }, "set fog.ledger.obliviousOutputs"],
+  [{ fog: { ledger: { obliviousOutputs: true } } }, "obliviousOutputs"],
   [{ fog: { view: { storeReplicas: 0 } } }, "storeReplicas"],
   [{ fog: { view: { capacity: 50_000_000 } } }, "raise fog.view.partitions"],
   [{ enclaves: "sgx", fog: { view: { capacity: 30_000_000 } } }, "sign a larger enclave"],

@@ -42,6 +42,7 @@ test("wallets query key images through a router and a store that run as separate
     "fog-ledger-router",
     "fog-ledger",
     ...routerName,
+    "--oblivious-outputs=off",
     "--shard-uris",
     store.uri,
   );

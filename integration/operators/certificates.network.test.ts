@@ -1,10 +1,11 @@
-import { chmodSync, mkdtempDisposableSync } from "node:fs";
+import { chmodSync, mkdtempDisposableSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { healthRoutes, startServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
 import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { readProcedure } from "../../testkit/cli/procedure.ts";
 import { commandsOf, createPrivateCa, hasOpenSsl, runCommands } from "./certificate-steps.ts";
 
 const doctor = async (...words: string[]) => (await mobilecoinHere(["doctor", ...words])).out;
@@ -20,10 +21,33 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
     chmodSync(key, 0o600);
     expect(await check()).not.toMatch(/^(problem|warning): --signing-/m);
 
+    rmSync(key);
     runCommands(directory.path, leaf.replace("-CAcreateserial", "-set_serial 0"));
     expect(await check()).toMatch(
       /warning: --signing-chain: wallets built on the reference .* serial number/,
     );
+  });
+
+  test.each([
+    ["tasks/02-certificates.md#create-the-certificates", "root.key"],
+    ["deployment.md#use-tls-with-a-private-ca", "ca.key"],
+  ])("are never replaced by repeating %s, even if %s is offline", (link, offlineKey) => {
+    using directory = mkdtempDisposableSync(join(tmpdir(), "certificates-"));
+    const { path } = directory;
+    const [root = "", leaf = ""] = readProcedure(link).steps.map(({ commands }) => commands);
+    const run = (commands: string) => runCommands(path, `SERVER_NAME=localhost\n${commands}`);
+    const readFiles = () => readdirSync(path).map((name) => readFileSync(join(path, name), "utf8"));
+    const expectRejected = (commands: string) => {
+      const before = readFiles();
+      expect(() => run(commands)).toThrow();
+      expect(readFiles()).toEqual(before);
+    };
+
+    run(root + leaf);
+    expectRejected(root);
+    expectRejected(leaf);
+    rmSync(join(path, offlineKey));
+    expectRejected(root);
   });
 
   async function serveTls(directory: string) {

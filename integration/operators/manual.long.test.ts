@@ -25,6 +25,7 @@ const directory = mkdtempSync(join(tmpdir(), "new-network-"));
 const at = (file: string) => join(directory, file);
 const read = (file: string) => readFileSync(at(file), "utf8");
 const PATH = installCommand(directory);
+const MC_ADMIN_TOKEN = "practice-token";
 const operator = new Operator(directory, { PATH });
 const follow = (link: string, inputs: Record<string, string>) => operator.follow(readProcedure(link), inputs);
 const startServer = (commands: string) =>
@@ -371,13 +372,21 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
     );
     await remote.follow(
       { ...procedure, steps },
-      { ADDRESS: "127.0.0.1", PEERS, DATABASE_URL, CHAIN_ID: "example", NODES, ARCHIVES: archive.url },
+      {
+        ADDRESS: "127.0.0.1",
+        MC_ADMIN_TOKEN,
+        PEERS,
+        DATABASE_URL,
+        CHAIN_ID: "example",
+        NODES,
+        ARCHIVES: archive.url,
+      },
       (commands) =>
         commands
           .replace(/\b\d{4}\b/g, (port) => `${ports[listed.indexOf(port)]}`)
           .replace("WINDOW=100", "WINDOW=4"),
     );
-    await follow("deployment-fog.md#add-a-backup", { ACTIVE, ACTIVE_PEER, BACKUP, PEERS });
+    await follow("deployment-fog.md#add-a-backup", { ACTIVE, ACTIVE_PEER, BACKUP, PEERS, MC_ADMIN_TOKEN });
     await follow("tasks/10-update-microcode.md#ingest-servers", { SERVERS: `${ACTIVE} ${BACKUP}` });
     await runInTutorial("kill %?server2.state %?server1.state");
     await pay();
@@ -388,6 +397,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
     let isRotating = true;
     const rotation = follow("deployment-fog.md#rotate-the-ingress-key", {
       OLD: BACKUP,
+      MC_ADMIN_TOKEN,
       NEW: cluster.join(),
       DATABASE_URL,
     }).finally(() => {

@@ -29,6 +29,7 @@ const DEFAULT_CLASS = {
 };
 /** The stores of the examples up to release 0.6. */
 const SINGLE_STORES = {
+  allowStoreDowntime: true,
   shards: ["0-4000000", "4000000-8000000"],
   view: { storeReplicas: 1 },
   ledger: { storeReplicas: 1 },
@@ -56,6 +57,63 @@ export function* install(site: Installation): Checks {
     "a second installation reuses the volumes",
     () =>
       site.preserving("persistentvolumeclaims", () => site.helm("install").then(() => site.waitForPods())),
+  ];
+}
+
+export function* stores(site: Installation): Checks {
+  const single = { view: { storeReplicas: 1 }, ledger: { storeReplicas: 1 } };
+  // Kubernetes stores neither the empty list that `shareMachines` renders, nor the empty string.
+  const installed = { shareMachines: true, tolerations: [{ key: "a", operator: "Exists", value: "" }] };
+  const upgradeWith = (values: object, fog: object = single) =>
+    site.helm("upgrade", { ...installed, ...values, fog });
+  const readToken = () => site.get("secret/admin-token", ".data.MC_ADMIN_TOKEN");
+  yield [
+    "helm install creates the admin token, and no upgrade or rollback replaces it",
+    async () => {
+      await site.kubectl(`create namespace ${site.namespace}`);
+      await site.helm("install", { ...installed, fog: single });
+      const token = await readToken();
+      match(atob(token), /^\w{48}$/);
+      await site.kubectl("rollout restart deployment/fog-view-store-0");
+      await upgradeWith({ consensus: POOL });
+      await site.rollBack(1);
+      equal(await readToken(), token);
+    },
+  ];
+  yield [
+    "helm upgrade creates a missing admin token",
+    async () => {
+      await site.kubectl("delete secret admin-token");
+      await upgradeWith({});
+      notEqual(await readToken(), "");
+    },
+  ];
+  yield [
+    "new pod settings restart the only copy of a store only if the values allow it",
+    async () => {
+      for (const change of [
+        { nodeSelector: POOL.nodeSelector },
+        { tolerations: [] },
+        { podLabels: { team: "" } },
+        { podAnnotations: { note: "a" } },
+        { shareMachines: false },
+        { serviceAccountName: "chain" },
+        { imagePullSecrets: ["registry"] },
+        { podSecurityContext: { supplementalGroups: [109] } },
+      ])
+        await rejects(upgradeWith(change), /only copy of fog-view-store-0/);
+      await rejects(upgradeWith(POOL, { ledger: single.ledger }), /only copy of key-image-store-0/);
+      await upgradeWith(POOL, { ...single, allowStoreDowntime: true });
+      await upgradeWith(POOL);
+    },
+  ];
+  yield [
+    "stores with replicas accept new pod settings",
+    async () => {
+      await upgradeWith(POOL, {});
+      await upgradeWith({}, {});
+      equal(await site.get("statefulset/fog-view-store-0", ".spec.template.spec.nodeSelector.pool"), "");
+    },
   ];
 }
 

@@ -182,7 +182,10 @@ export class FogDeployment implements AsyncDisposable {
       ...INGEST_SERVERS.map(startIngest),
       this.#start("report", `fog-report-server ${report} --signing-chain chain.pem --signing-key report.key`),
       this.#start("view", `fog-view ${this.#listen("view", "fog-view")} ${CAPACITY}`),
-      this.#start("ledger", `fog-ledger ${this.#listen("ledger", "fog-ledger")} ${CAPACITY}`),
+      this.#start(
+        "ledger",
+        `fog-ledger ${this.#listen("ledger", "fog-ledger")} ${CAPACITY} --oblivious-outputs off`,
+      ),
     ]);
     await this.#run(
       `mobilecoin fog-ingest-client --uri insecure-fog-ingest://${this.#address("ingest1")}/ activate`,

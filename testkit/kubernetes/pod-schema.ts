@@ -32,6 +32,7 @@ const variable = z.strictObject({
   valueFrom: z
     .union([
       z.strictObject({ fieldRef: z.strictObject({ fieldPath: z.literal("metadata.name") }) }),
+      z.strictObject({ secretKeyRef: z.strictObject({ name: z.string(), key: z.string() }) }),
       z.strictObject({
         configMapKeyRef: z.strictObject({ name: z.string(), key: z.string(), optional: z.literal(true) }),
       }),

@@ -13,7 +13,7 @@ postgres: { disk: 2Gi, backupDisk: 1Gi }
 fog:
   shards: [0-]
   view: { routers: 1, capacity: 65536 }
-  ledger: { routers: 1, capacity: 65536 }
+  ledger: { routers: 1, capacity: 65536, obliviousOutputs: 65536 }
   report: { replicas: 1 }
   ingest: { replicas: 1, userCapacity: 65536 }
 gateway: { enabled: true, replicas: 1 }

@@ -113,6 +113,11 @@ readinessProbe: { {{ index . 1 }}, periodSeconds: 10, failureThreshold: 2, timeo
 - { name: MC_ADMIN_LISTEN_URI, value: "insecure-mca://127.0.0.1:8001/" }
 {{- end }}
 
+{{/* The token for calls that change an ingest server's or the overseer's state. No other container gets it. */}}
+{{- define "mobilecoin.adminTokenEnv" -}}
+- { name: MC_ADMIN_TOKEN, valueFrom: { secretKeyRef: { name: admin-token, key: MC_ADMIN_TOKEN } } }
+{{- end }}
+
 {{/* The admin port of each sidecar that follows or publishes the chain, as JSON. */}}
 {{- define "mobilecoin.sidecarPorts" -}}
 { "ledger-sync": 8002, "watcher": 8003, "ledger-distribution": 8004 }

@@ -143,3 +143,40 @@ cannot change a field that another tool has set. Both patches therefore only rem
   {{- end }}
 {{- end }}
 {{- end }}
+
+{{/*
+Fails if new pod settings would restart the only copy of a store. Takes a pod description. A store with replicas restarts one pod
+at a time.
+*/}}
+{{- define "mobilecoin.requireSpareCopy" -}}
+{{- $namespace := .root.Release.Namespace }}
+{{- $installed := lookup "apps/v1" "StatefulSet" $namespace .name | default (lookup "apps/v1" "Deployment" $namespace .name) }}
+{{- if and $installed (eq .replicas 1) (not .root.Values.fog.allowStoreDowntime) }}
+  {{- $old := include "mobilecoin.listPodSettings" $installed.spec.template | splitList "\n" }}
+  {{- $new := include "mobilecoin.pod" . | fromYaml | include "mobilecoin.listPodSettings" | splitList "\n" }}
+  {{- range concat $old $new }}
+    {{- if ne (has . $old) (has . $new) }}
+      {{- fail (printf "the change of %s would restart the only copy of %s, and wallets cannot sync until it has reloaded: first raise storeReplicas in a separate upgrade, as docs/operators/kubernetes-upgrades.md describes, or pass --set fog.allowStoreDowntime=true" (splitList "=" . | first) $.name) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Lists the fields of a pod template that the pod settings determine. `kubectl rollout restart` adds the omitted annotation. */}}
+{{- define "mobilecoin.listPodSettings" -}}
+{{- $settings := pick .spec "affinity" "nodeSelector" "tolerations" "serviceAccountName" "imagePullSecrets" "securityContext" -}}
+{{- $_ := set $settings "labels" .metadata.labels -}}
+{{- $_ := set $settings "annotations" (omit (.metadata.annotations | default dict) "kubectl.kubernetes.io/restartedAt") -}}
+{{- include "mobilecoin.listFields" (list "pod" $settings) -}}
+{{- end }}
+
+{{/* Takes a list of a path and a value, and returns a line `PATH=VALUE` for each field. It omits what Kubernetes does not store. */}}
+{{- define "mobilecoin.listFields" -}}
+{{- $path := first . -}}
+{{- $value := last . -}}
+{{- if or (kindIs "map" $value) (kindIs "slice" $value) -}}
+  {{- range $key, $field := $value }}{{ include "mobilecoin.listFields" (list (printf "%s.%v" $path $key) $field) }}{{ end -}}
+{{- else if or (ne (toJson $value) `""`) (not (hasPrefix "pod.tolerations." $path)) -}}
+  {{- printf "%s=%s\n" $path (toJson $value) -}}
+{{- end -}}
+{{- end }}

@@ -5,6 +5,9 @@
 {{- if and .Values.consensus.nodes (not .Values.objectStore.enabled) (eq .Values.archive.endpoint "http://object-store:8333") }}
   {{- fail "archive.endpoint is the disabled object store: set it to your own store, or set objectStore.enabled" }}
 {{- end }}
+{{- if and .Values.fog.enabled (has (toJson .Values.fog.ledger.obliviousOutputs) (list "null" "0")) }}
+  {{- fail "set fog.ledger.obliviousOutputs to a capacity above the ledger's output count, which hides ring members from the routers' machines at about 700 bytes of memory each, or to off, which lets them see ring members" }}
+{{- end }}
 {{- range list .Values.ingress.namespace .Values.monitoringNamespace }}
   {{- if eq . $.Release.Namespace }}
     {{- fail (printf "the network policies trust every pod in the namespace %s: install the chart in a dedicated namespace" .) }}

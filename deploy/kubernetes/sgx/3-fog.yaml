@@ -415,6 +415,11 @@ spec:
               value: 0.0.0.0
             - name: MC_INGEST_CLUSTER_URIS
               value: insecure-fog-ingest://fog-ingest-0.fog-ingest.mobilecoin.svc:3226/,insecure-fog-ingest://fog-ingest-1.fog-ingest.mobilecoin.svc:3226/
+            - name: MC_ADMIN_TOKEN
+              valueFrom:
+                secretKeyRef:
+                  name: admin-token
+                  key: MC_ADMIN_TOKEN
           envFrom:
             - secretRef:
                 name: recovery-database
@@ -1050,6 +1055,11 @@ spec:
               value: /blocks/watcher
             - name: MC_ADMIN_LISTEN_URI
               value: insecure-mca://127.0.0.1:8001/
+            - name: MC_ADMIN_TOKEN
+              valueFrom:
+                secretKeyRef:
+                  name: admin-token
+                  key: MC_ADMIN_TOKEN
             - name: MC_CLIENT_LISTEN_URI
               value: insecure-fog-ingest://0.0.0.0:3226/
             - name: MC_PEER_LISTEN_URI

@@ -36,6 +36,7 @@ export async function checkWalletService(cluster: Cluster): Promise<void> {
 export async function checkOverseer(cluster: Cluster): Promise<void> {
   const pod = cluster.pod("fog-overseer-0");
   const url = `http://${pod.address}:${pod.port("admin")}`;
+  equal((await fetch(`${url}/disable`, { method: "POST" })).status, 401);
   match(await read(`${url}/status`), /is enabled/);
   match(await read(`${url}/ingest_summaries`), /fog-ingest-0.*"ACTIVE".*fog-ingest-1.*"IDLE"/s);
 }

@@ -71,7 +71,12 @@ export class Storage {
     for (const { name, value, valueFrom } of env) {
       if (valueFrom === undefined) variables[name] = expand(value, variables);
       else if ("fieldRef" in valueFrom) variables[name] = pod;
-      else {
+      else if ("secretKeyRef" in valueFrom) {
+        const { name: secret, key } = valueFrom.secretKeyRef;
+        const found = this.entries("secret", secret).get(key);
+        if (found === undefined) throw new Error(`the secret ${secret} has no key ${key}`);
+        variables[name] = found.toString();
+      } else {
         const { name: configMap, key } = valueFrom.configMapKeyRef;
         const found = this.#objects.get(`configmap ${configMap}`)?.get(key);
         if (found !== undefined) variables[name] = found.toString();

@@ -1,13 +1,14 @@
 import type { StoreSettings } from "@mobilecoin-ts/fog-ledger";
-import { MAX_OUTPUT_CAPACITY } from "@mobilecoin-ts/fog-ledger/internal/output-map";
 import { type Command, Option } from "commander";
+import { requireOptionIf } from "../options/required-options.ts";
 import { parseWholeNumber } from "../options/shared-options.ts";
 import type { BlockSourceOptions } from "./block-source-options.ts";
+import { type OutputCapacity, parseOutputCapacity, requireOutputCapacity } from "./output-capacity.ts";
 import { MAX_INTEGER_OPTION } from "./server-options.ts";
 import { type PartitionFlags, partitionsOption, type RouterOrStoreOptions } from "./shard-server.ts";
 
 export type LedgerOptions = RouterOrStoreOptions &
-  BlockSourceOptions & { readonly obliviousOutputs?: number };
+  BlockSourceOptions & { readonly obliviousOutputs?: OutputCapacity };
 
 export interface MapOptions extends PartitionFlags {
   readonly omapCapacity: number;
@@ -43,11 +44,29 @@ export function storeSettings(options: MapOptions): StoreSettings {
   };
 }
 
-export function obliviousOutputsOption(): Option {
-  return new Option(
-    "--oblivious-outputs <n>",
-    "hold up to this many outputs in the enclave, at about 700 bytes each, which on SGX hides ring members from this machine (default: look them up in the ledger)",
-  )
-    .env("MC_OBLIVIOUS_OUTPUTS")
-    .argParser(parseWholeNumber(1, MAX_OUTPUT_CAPACITY));
+/** Adds `--oblivious-outputs`. Read it with `readOutputCapacity`. */
+export function addOutputCapacityOption(command: Command): Command {
+  requireOptionIf(command, "--oblivious-outputs", () => !isOffByVariable());
+  return command.addOption(
+    new Option(
+      "--oblivious-outputs <n|off>",
+      "required: hold up to this many outputs in the enclave, at about 700 bytes each, which on SGX hides ring members from this machine; with off, or if $MC_NO_OBLIVIOUS_OUTPUTS is true, this machine sees them",
+    )
+      .env("MC_OBLIVIOUS_OUTPUTS")
+      .argParser(parseOutputCapacity),
+  );
+}
+
+/**
+ * Returns the capacity of a server's output map, or undefined if the operator has turned it off.
+ *
+ * @throws CliError if the operator has stated neither.
+ */
+export function readOutputCapacity({ obliviousOutputs }: LedgerOptions): number | undefined {
+  return requireOutputCapacity(obliviousOutputs ?? (isOffByVariable() ? "off" : undefined));
+}
+
+/** Reads the variable for settings that must also start the previous release in a rollback, which rejects `off`. */
+function isOffByVariable(): boolean {
+  return process.env.MC_NO_OBLIVIOUS_OUTPUTS === "true";
 }

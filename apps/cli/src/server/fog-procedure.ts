@@ -1,5 +1,5 @@
 import type { Procedure } from "@mobilecoin-ts/fog-ingest/internal";
-import { createLogger } from "@mobilecoin-ts/service";
+import { createLogger, readAdminToken } from "@mobilecoin-ts/service";
 import type { ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import { CliError } from "../core/cli-error.ts";
@@ -49,7 +49,13 @@ export function runProcedure(
     );
     try {
       const print = (line: string) => printLine(terminal, line);
-      await run({ database, print, timeoutMs: options.timeout * 1_000, signal });
+      await run({
+        database,
+        adminToken: readAdminToken(),
+        print,
+        timeoutMs: options.timeout * 1_000,
+        signal,
+      });
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof ProcedureError) throw new CliError(error.message, { advice: error.advice });

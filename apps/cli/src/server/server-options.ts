@@ -89,6 +89,9 @@ export function addServerOptions(command: Command, ...kinds: readonly ServiceKin
     .addOption(logOption());
 }
 
+/** The part of an operator port's help that describes its authentication. */
+export const ADMIN_TOKEN_HELP = "off loopback, calls that change state need the token in $MC_ADMIN_TOKEN";
+
 /**
  * Returns the `--admin-listen-uri` option that all servers share.
  *
@@ -96,7 +99,10 @@ export function addServerOptions(command: Command, ...kinds: readonly ServiceKin
  * use a different variable from the node, or both would listen on the same port.
  */
 export function adminOption(variable = "MC_ADMIN_LISTEN_URI"): Option {
-  return new Option("--admin-listen-uri <uri>", "URI to listen on for admin tools (default: disabled)")
+  return new Option(
+    "--admin-listen-uri <uri>",
+    `URI to listen on for admin tools; ${ADMIN_TOKEN_HELP} (default: disabled)`,
+  )
     .env(variable)
     .argParser(uriOf("admin"));
 }

@@ -1,6 +1,6 @@
 {{- /*
-Denies all incoming connections except those that the deployment needs. Admin ports, ingest's client port and the object store's
-internal ports are unauthenticated. The policies do not affect probes or `kubectl exec`.
+Denies all incoming connections except those that the deployment needs. Status calls and the object store's internal ports
+are unauthenticated. The policies do not affect probes or `kubectl exec`.
 */ -}}
 {{- $controller := include "mobilecoin.fromNamespace" .Values.ingress.namespace }}
 {{- $monitoring := include "mobilecoin.fromNamespace" .Values.monitoringNamespace }}

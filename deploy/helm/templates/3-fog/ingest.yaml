@@ -33,6 +33,7 @@ Helm cannot tell whether a key is still in service, so no upgrade, rollback or u
             - { name: MC_LOCAL_NODE_ID, value: "$(POD_NAME).{{ $domain }}:8090" }
             {{- include "mobilecoin.ledgerEnv" $pod | nindent 12 }}
             {{- include "mobilecoin.adminEnv" $pod | nindent 12 }}
+            {{- include "mobilecoin.adminTokenEnv" $pod | nindent 12 }}
             - { name: MC_CLIENT_LISTEN_URI, value: "insecure-fog-ingest://0.0.0.0:3226/" }
             - { name: MC_PEER_LISTEN_URI, value: "insecure-igp://0.0.0.0:8090/" }
             - { name: MC_PEERS, value: {{ join "," $peers | quote }} }

@@ -19,6 +19,7 @@
           env:
             - { name: MC_OVERSEER_LISTEN_HOST, value: 0.0.0.0 }
             - { name: MC_INGEST_CLUSTER_URIS, value: {{ join "," $uris | quote }} }
+            {{- include "mobilecoin.adminTokenEnv" $pod | nindent 12 }}
           envFrom:
             - secretRef: { name: recovery-database }
           ports:

@@ -19,6 +19,7 @@ StatefulSet, which replaces one pod at a time and waits until it is ready. Route
   {{- /* Partitions are padded by 6%, and each thread gets an allowance of 64 MiB. */}}
   {{- $tableBytes = addf (mulf $tableBytes 1.06) (mul .values.partitions 67108864) }}
 {{- end }}
+{{- /* This converts off to 0, whether YAML has read it as a string or as false. */}}
 {{- $outputs := .values.obliviousOutputs | default 0 | int64 }}
 {{- $outputBytes := mul $outputs 680 }}
 {{- if and $outputs (eq $.Values.enclaves "sgx") }}
@@ -62,6 +63,7 @@ StatefulSet, which replaces one pod at a time and waits until it is ready. Route
 {{ include "mobilecoin.replicaService" (dict "root" $ "name" (printf "%s-%d" $pod.name .) "port" $kind.port) }}
   {{- end }}
 {{- end }}
+{{- if .blocks }}{{ include "mobilecoin.requireSpareCopy" $pod }}{{ end }}
 ---
 {{ include "mobilecoin.workload" $pod }}
       {{- if $kind.hasLedger }}
@@ -99,6 +101,9 @@ StatefulSet, which replaces one pod at a time and waits until it is ready. Route
             - { name: {{ $kind.shardsVariable }}, value: {{ join "," $uris | quote }} }
             {{- if $outputs }}
             - { name: MC_OBLIVIOUS_OUTPUTS, value: {{ quote $outputs }} }
+            {{- else if $kind.hasLedger }}
+            {{- /* An image of the previous release ignores this variable, but would reject MC_OBLIVIOUS_OUTPUTS=off. */}}
+            - { name: MC_NO_OBLIVIOUS_OUTPUTS, value: "true" }
             {{- end }}
             {{- end }}
             {{- include "mobilecoin.enclaveEnv" $pod | nindent 12 }}

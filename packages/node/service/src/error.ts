@@ -19,6 +19,8 @@ export type ServiceErrorCode =
   | "Closed"
   /** The shared secret for access tokens is invalid. */
   | "TokenSecret"
+  /** The admin token is invalid, or a server needs one and has none. */
+  | "AdminToken"
   /** An operation was still failing after its last retry. `cause` is the last failure. */
   | "RetriesExhausted";
 

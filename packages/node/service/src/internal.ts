@@ -1,3 +1,4 @@
+export { guardAdminCalls, guardAdminPages, requireAdminToken } from "./admin/admin-guard.ts";
 export {
   CHAIN_METRICS,
   type ChainDependency,

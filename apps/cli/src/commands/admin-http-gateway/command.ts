@@ -1,5 +1,6 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
+import { ADMIN_TOKEN_HELP } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 interface GatewayOptions {
@@ -14,7 +15,9 @@ export function addAdminGatewayCommand(program: Command, { terminal }: CommandCo
     .command("admin-http-gateway")
     .description("serve a server's admin API as a web page, including its metrics and log filter")
     .addOption(
-      new Option("--listen-host <host>", "address to listen on").env("MC_LISTEN_HOST").default("127.0.0.1"),
+      new Option("--listen-host <host>", `address to listen on; ${ADMIN_TOKEN_HELP}`)
+        .env("MC_LISTEN_HOST")
+        .default("127.0.0.1"),
     )
     .addOption(
       new Option("--listen-port <port>", "port to listen on (0 picks a free port)")
@@ -28,7 +31,9 @@ export function addAdminGatewayCommand(program: Command, { terminal }: CommandCo
         .makeOptionMandatory(),
     )
     .action(async ({ listenHost: host, listenPort: port, adminUri }: GatewayOptions, command: Command) => {
-      const { gracefulRun, grpcTransport, startAdminHttpGateway } = await import("@mobilecoin-ts/service");
+      const { adminTransport, gracefulRun, readAdminToken, startAdminHttpGateway } = await import(
+        "@mobilecoin-ts/service"
+      );
       const { ServiceUri } = await import("@mobilecoin-ts/wire");
       const readUri = () => {
         try {
@@ -38,9 +43,10 @@ export function addAdminGatewayCommand(program: Command, { terminal }: CommandCo
         }
       };
       const uri = readUri();
+      const adminToken = readAdminToken();
       await gracefulRun(async (keep) => {
-        const transport = keep(grpcTransport(uri));
-        const gateway = keep(await startAdminHttpGateway({ transport, host, port }));
+        const transport = keep(adminTransport(uri, adminToken));
+        const gateway = keep(await startAdminHttpGateway({ transport, host, port, adminToken }));
         printLine(terminal, `Admin page for ${uri} at ${gateway.url} (Ctrl-C to stop)`);
       });
     });

@@ -1,5 +1,7 @@
 import { createServer } from "node:net";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { readAdminToken } from "@mobilecoin-ts/service";
+import { requireAdminToken } from "@mobilecoin-ts/service/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command, Option } from "commander";
 import { userPath } from "../../core/user-path.ts";
@@ -87,6 +89,8 @@ async function checkPath(
 /** Checks a listen URI by briefly binding to it. */
 async function checkListening(findings: Findings, name: string, uri: ServiceUri): Promise<void> {
   findings.checked(`${name} ${uri}`);
+  if (uri.kind === "fogIngest" || uri.kind === "ingestPeer")
+    findings.trying(name, () => requireAdminToken(readAdminToken(), [uri.host]), "set MC_ADMIN_TOKEN");
   if (uri.useTls) {
     const [chain, key] = [uri.parameter("tls-chain"), uri.parameter("tls-key")];
     if (chain !== undefined && key !== undefined) checkTlsFiles(findings, name, chain, key);

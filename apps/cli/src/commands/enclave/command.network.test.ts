@@ -125,7 +125,8 @@ describe("mobilecoin enclave", () => {
   });
 
   it("signs Fog ledger's output capacity, and sizes the enclave for it", async () => {
-    await run("manifest", "--program", "fog-ledger");
+    await expect(run("manifest", "--program", "fog-ledger")).rejects.toThrow("needs --oblivious-outputs");
+    await run("manifest", "--program", "fog-ledger", "--oblivious-outputs", "off");
     expect(out).not.toContain("MC_SIGNED_OUTPUT_CAPACITY");
     expect(out).toContain('enclave_size = "8192M"');
     out = "";
@@ -136,6 +137,7 @@ describe("mobilecoin enclave", () => {
 
   it.each([
     ["--program", "fog-view", "--oblivious-outputs", "1000"],
+    ["--program", "fog-view", "--oblivious-outputs", "off"],
     ["--program", "fog-ledger", "--oblivious-outputs", "0"],
     ["--program", "fog-ledger", "--oblivious-outputs", "36000001"],
     ["--workers", "many"],

@@ -5,6 +5,7 @@ import type { CommandContext } from "../../context/command-context.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import type { TrustOptions } from "../../files/trust-files.ts";
 import { addJsonOption, addOverwriteOption, examples } from "../../options/shared-options.ts";
+import { requireOutputCapacity } from "../../server/output-capacity.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
 import { programNamed, programOption } from "./programs.ts";
@@ -122,6 +123,7 @@ ${examples(
       ) + NEXT_STEPS,
     )
     .action(async (options: ManifestOptions) => {
+      if (options.program === "fog-ledger") requireOutputCapacity(options.obliviousOutputs);
       terminal.out.write(await buildTemplate({ bundleFolder: `${options.program}-enclave`, ...options }));
     });
 

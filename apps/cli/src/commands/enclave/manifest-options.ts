@@ -3,6 +3,7 @@ import { type Command, Option } from "commander";
 import { CliError } from "../../core/cli-error.ts";
 import { userPath } from "../../core/user-path.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
+import { type OutputCapacity, parseOutputCapacity } from "../../server/output-capacity.ts";
 import { countWorkers, programNamed, programOption } from "./programs.ts";
 
 const GIB = 2n ** 30n;
@@ -20,7 +21,7 @@ export interface ManifestOptions {
   readonly library: readonly string[];
   readonly workers: number;
   readonly capacity?: number;
-  readonly obliviousOutputs?: number;
+  readonly obliviousOutputs?: OutputCapacity;
   readonly sizeGib?: number;
   readonly nodeFlag: readonly string[];
   readonly debug: boolean;
@@ -52,9 +53,9 @@ export function addManifestOptions(command: Command): Command {
     )
     .addOption(
       new Option(
-        "--oblivious-outputs <number>",
-        "Fog ledger's --oblivious-outputs; the enclave then cannot reveal ring members to its host",
-      ).argParser(parseWholeNumber(1, 2 ** 32)),
+        "--oblivious-outputs <number|off>",
+        "Fog ledger's --oblivious-outputs, which its manifest requires; with a number, the enclave cannot reveal ring members to its host",
+      ).argParser(parseOutputCapacity),
     )
     .addOption(
       new Option(
@@ -89,7 +90,7 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
     });
   }
   const outputs =
-    options.obliviousOutputs === undefined ? undefined : await planOutputs(options.obliviousOutputs);
+    typeof options.obliviousOutputs === "number" ? await planOutputs(options.obliviousOutputs) : undefined;
   const workers = countWorkers(name, options.workers);
   const capacity = options.capacity ?? (sizeGib === undefined ? undefined : CAPACITY_FOR_EXPLICIT_SIZE);
   const { file, sha256 } = await measured.bundle(bundleFolder);
@@ -113,14 +114,9 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
   return `${template.trimEnd()}\n`;
 }
 
-/** Returns the manifest's settings for an output map. @throws CliError if no server accepts the capacity. */
+/** Returns the manifest's settings for an output map. */
 async function planOutputs(capacity: number) {
-  const { MAX_OUTPUT_CAPACITY, planOutputManifest } = await import("@mobilecoin-ts/fog-ledger/internal");
-  if (capacity > MAX_OUTPUT_CAPACITY) {
-    throw new CliError(`--oblivious-outputs must be at most ${MAX_OUTPUT_CAPACITY}, got ${capacity}`, {
-      advice: "lower the value",
-    });
-  }
+  const { planOutputManifest } = await import("@mobilecoin-ts/fog-ledger/internal");
   return planOutputManifest(capacity);
 }
 

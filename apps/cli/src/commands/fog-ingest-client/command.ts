@@ -31,7 +31,9 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
   // first, but users tend to put it last.
   const tool = program
     .command("fog-ingest-client")
-    .description("control a Fog ingest server and print its responses as JSON")
+    .description(
+      "control a Fog ingest server and print its responses as JSON; sends the token in $MC_ADMIN_TOKEN",
+    )
     .addOption(uriOption())
     .addOption(retryOption("-r, --retry-seconds <s>"))
     .addHelpText(
@@ -168,13 +170,14 @@ async function callIngestServer<T>(
   call: (client: IngestClient) => Promise<T>,
 ): Promise<T> {
   const { IngestClient } = await import("@mobilecoin-ts/fog-ingest/client");
+  const { readAdminToken } = await import("@mobilecoin-ts/service/client");
   const { uri, retrySeconds = 10 }: ConnectionOptions = { ...command.opts(), ...tool.opts() };
   if (uri === undefined) {
     throw new CliError("no ingest server was specified", {
       advice: "pass --uri or set MC_URI, for example to insecure-fog-ingest://localhost:3226/",
     });
   }
-  using client = new IngestClient(uri, { retrySeconds });
+  using client = new IngestClient(uri, { retrySeconds, adminToken: readAdminToken() });
   try {
     return await call(client);
   } catch (cause) {

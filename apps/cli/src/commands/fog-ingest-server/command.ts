@@ -1,3 +1,5 @@
+import { readAdminToken } from "@mobilecoin-ts/service";
+import { requireAdminToken } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
@@ -12,7 +14,7 @@ import {
 } from "../../server/block-source-options.ts";
 import { addDatabaseOptions, type DatabaseOptions, openDatabase } from "../../server/database-options.ts";
 import { addEnclaveOptions, type EnclaveOptions, enclaveSite } from "../../server/enclave-options.ts";
-import { numberOptions, runServer } from "../../server/server-options.ts";
+import { ADMIN_TOKEN_HELP, adminOption, numberOptions, runServer } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 interface IngestServerOptions extends BlockSourceOptions, DatabaseOptions, EnclaveOptions {
@@ -56,7 +58,7 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
     .addOption(
       required(
         "--client-listen-uri <uri>",
-        "URI to listen on for operators (unauthenticated)",
+        `URI to listen on for operators; ${ADMIN_TOKEN_HELP}`,
         "MC_CLIENT_LISTEN_URI",
       ).argParser(uriOf("fogIngest")),
     )
@@ -72,11 +74,7 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
         "MC_PEERS",
       ).argParser(collectPeers),
     )
-    .addOption(
-      new Option("--admin-listen-uri <uri>", "URI to listen on for admin tools (default: disabled)")
-        .env("MC_ADMIN_LISTEN_URI")
-        .argParser(uriOf("admin")),
-    );
+    .addOption(adminOption());
   addBlockSourceOptions(command)
     .addOption(
       new Option("--fog-report-id <id>", "report id that appears in users' addresses")
@@ -154,6 +152,7 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
     .addHelpText(
       "after",
       examples(
+        "export MC_ADMIN_TOKEN=$(cat admin-token)",
         "mobilecoin fog-ingest-server --local-node-id ingest1:8090 --peers insecure-igp://ingest1:8090/,insecure-igp://ingest2:8090/ \\\n" +
           "      --client-listen-uri insecure-fog-ingest://0.0.0.0:3226/ --peer-listen-uri insecure-igp://0.0.0.0:8090/ \\\n" +
           "      --ledger-db ledger --watcher-db watcher --database-url postgres://fog@localhost/recovery \\\n" +
@@ -175,6 +174,8 @@ function collectPeers(text: string, before: readonly ServiceUri[] = []): readonl
 async function run(options: IngestServerOptions, print: (line: string) => void): Promise<void> {
   const { startIngestServer } = await import("@mobilecoin-ts/fog-ingest");
   const { localNodeId, clientListenUri, peerListenUri, peers, fogReportId, stateFile } = options;
+  const adminToken = readAdminToken();
+  requireAdminToken(adminToken, [clientListenUri.host, peerListenUri.host]);
   const enclave = await enclaveSite(options, "");
   await runServer({
     logName: "mc_fog_ingest",
@@ -202,6 +203,7 @@ async function run(options: IngestServerOptions, print: (line: string) => void):
           clientListen: clientListenUri,
           peerListen: peerListenUri,
           peers,
+          adminToken,
           blocks: keep(await openBlockSource(options, { metrics, logger, stop })),
           database,
           enclave,

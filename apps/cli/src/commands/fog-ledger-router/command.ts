@@ -5,7 +5,12 @@ import { required } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { addBlockSourceOptions, openBlockSource } from "../../server/block-source-options.ts";
 import { EXAMPLE_ENCLAVE_FLAGS } from "../../server/enclave-options.ts";
-import { type LedgerOptions, LOG_NAME, obliviousOutputsOption } from "../../server/fog-ledger-options.ts";
+import {
+  addOutputCapacityOption,
+  type LedgerOptions,
+  LOG_NAME,
+  readOutputCapacity,
+} from "../../server/fog-ledger-options.ts";
 import { MAX_INTEGER_OPTION } from "../../server/server-options.ts";
 import { addRouterOrStoreOptions, routerCredentials, runRouterOrStore } from "../../server/shard-server.ts";
 
@@ -36,18 +41,19 @@ export function addFogLedgerRouterCommand(program: Command, { terminal }: Comman
         .default(3)
         .argParser(parseWholeNumber(1, MAX_INTEGER_OPTION)),
     );
-  addRouterOrStoreOptions(addBlockSourceOptions(command), "fogLedger")
-    .addOption(obliviousOutputsOption())
+  addRouterOrStoreOptions(addBlockSourceOptions(command), "fogLedger");
+  addOutputCapacityOption(command)
     .addHelpText(
       "after",
       examples(
         "mobilecoin fog-ledger-router --chain-id local --client-responder-id localhost:3228 \\\n" +
-          "      --client-listen-uri insecure-fog-ledger://0.0.0.0:3228/ --ledger-db ledger \\\n" +
+          "      --client-listen-uri insecure-fog-ledger://0.0.0.0:3228/ --ledger-db ledger --oblivious-outputs 65536 \\\n" +
           `      --shard-uris insecure-key-image-store://localhost:3238/ ${EXAMPLE_ENCLAVE_FLAGS}`,
       ),
     )
-    .action((options: RouterOptions) =>
-      runRouterOrStore({
+    .action((options: RouterOptions) => {
+      const obliviousOutputs = readOutputCapacity(options);
+      return runRouterOrStore({
         logName: LOG_NAME,
         name: "Fog Ledger Router",
         program: "ledger_router",
@@ -57,13 +63,13 @@ export function addFogLedgerRouterCommand(program: Command, { terminal }: Comman
           const { startLedgerRouter } = await import("@mobilecoin-ts/fog-ledger");
           return startLedgerRouter({
             ...server,
-            obliviousOutputs: options.obliviousOutputs,
+            obliviousOutputs,
             provider: parts.keep(await openBlockSource(options, parts)),
             shardUris: options.shardUris,
             queryTries: options.queryRetries,
             ...routerCredentials(options),
           });
         },
-      }),
-    );
+      });
+    });
 }

@@ -1,5 +1,5 @@
 import { Writable } from "node:stream";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { describeFailure } from "../../core/describe-failure.ts";
 import { runWords } from "../../program.ts";
 
@@ -43,9 +43,34 @@ test.each<[string, readonly string[], RegExp]>([
   ],
   ["an empty block range", [...STORE, ...LEDGER, "--sharding-strategy", "9-3"], /invalid block range "9-3"/],
   ["a map capacity of zero", [...STORE, ...LEDGER, "--omap-capacity", "0"], /whole number/],
-  ["an invalid secret", [...ROUTER, ...SHARD, ...LEDGER, "--client-auth-token-secret", "SECRET"], /64 hex/],
+  ["a router without an output capacity", [...ROUTER, ...SHARD, ...LEDGER], /needs --oblivious-outputs/],
+  [
+    "a server without an output capacity",
+    ["fog-ledger", ...ROUTER.slice(1), ...LEDGER],
+    /needs --oblivious-outputs/,
+  ],
+  [
+    "an output capacity of zero",
+    [...ROUTER, ...SHARD, ...LEDGER, "--oblivious-outputs=0"],
+    /Expected off, or/,
+  ],
+  [
+    "an invalid secret",
+    [...ROUTER, ...SHARD, ...LEDGER, "--oblivious-outputs=off", "--client-auth-token-secret", "SECRET"],
+    /64 hex/,
+  ],
 ])("refuses %s", async (_, args, reason) => {
   const errorOutput = await errorOutputOf(args);
   expect(errorOutput).toMatch(reason);
   expect(errorOutput).not.toContain("SECRET");
+});
+
+test.each([
+  ["true", /64 hex/],
+  ["false", /needs --oblivious-outputs/],
+])("with MC_NO_OBLIVIOUS_OUTPUTS=%s, the first error is %s", async (value, reason) => {
+  vi.stubEnv("MC_NO_OBLIVIOUS_OUTPUTS", value);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const args = [...ROUTER, ...SHARD, ...LEDGER, "--client-auth-token-secret", "invalid"];
+  expect(await errorOutputOf(args)).toMatch(reason);
 });

@@ -5,10 +5,11 @@ import { addBlockSourceOptions, openBlockSource } from "../../server/block-sourc
 import { EXAMPLE_ENCLAVE_FLAGS } from "../../server/enclave-options.ts";
 import {
   addMapOptions,
+  addOutputCapacityOption,
   type LedgerOptions,
   LOG_NAME,
   type MapOptions,
-  obliviousOutputsOption,
+  readOutputCapacity,
   storeSettings,
 } from "../../server/fog-ledger-options.ts";
 import { addRouterOrStoreOptions, enclavesOption, runRouterOrStore } from "../../server/shard-server.ts";
@@ -20,18 +21,20 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
     .description(
       "run the Fog ledger services in one process: key image checks, outputs, membership proofs and blocks for wallets",
     );
-  addRouterOrStoreOptions(addMapOptions(addBlockSourceOptions(command)), "fogLedger")
-    .addOption(obliviousOutputsOption())
+  addRouterOrStoreOptions(addMapOptions(addBlockSourceOptions(command)), "fogLedger");
+  addOutputCapacityOption(command)
     .addOption(enclavesOption())
     .addHelpText(
       "after",
       examples(
         "mobilecoin fog-ledger --chain-id local --client-responder-id localhost:3228 \\\n" +
-          `      --client-listen-uri insecure-fog-ledger://0.0.0.0:3228/ --ledger-db ledger ${EXAMPLE_ENCLAVE_FLAGS}`,
+          `      --client-listen-uri insecure-fog-ledger://0.0.0.0:3228/ --ledger-db ledger \\\n` +
+          `      --oblivious-outputs 65536 ${EXAMPLE_ENCLAVE_FLAGS}`,
       ),
     )
-    .action((options: LedgerOptions & MapOptions) =>
-      runRouterOrStore({
+    .action((options: LedgerOptions & MapOptions) => {
+      const obliviousOutputs = readOutputCapacity(options);
+      return runRouterOrStore({
         logName: LOG_NAME,
         name: "Fog Ledger",
         program: "ledger_router",
@@ -42,10 +45,10 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
           return startFogLedger({
             ...server,
             ...storeSettings(options),
-            obliviousOutputs: options.obliviousOutputs,
+            obliviousOutputs,
             provider: parts.keep(await openBlockSource(options, parts)),
           });
         },
-      }),
-    );
+      });
+    });
 }

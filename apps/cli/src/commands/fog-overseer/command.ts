@@ -1,3 +1,5 @@
+import { readAdminToken } from "@mobilecoin-ts/service";
+import { requireAdminToken } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
@@ -5,7 +7,7 @@ import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { addDatabaseOptions, type DatabaseOptions, openDatabase } from "../../server/database-options.ts";
-import { runServer } from "../../server/server-options.ts";
+import { ADMIN_TOKEN_HELP, runServer } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 interface OverseerOptions extends DatabaseOptions {
@@ -26,7 +28,7 @@ export function addFogOverseerCommand(program: Command, { terminal }: CommandCon
       "keep one Fog ingest server in a cluster active; does nothing until you enable it with POST /enable",
     )
     .addOption(
-      new Option("--overseer-listen-host <host>", "address to listen on for operators (unauthenticated)")
+      new Option("--overseer-listen-host <host>", `address to listen on for operators; ${ADMIN_TOKEN_HELP}`)
         .env("MC_OVERSEER_LISTEN_HOST")
         .default("127.0.0.1"),
     )
@@ -51,14 +53,17 @@ export function addFogOverseerCommand(program: Command, { terminal }: CommandCon
     .addHelpText(
       "after",
       examples(
+        "export MC_ADMIN_TOKEN=$(cat admin-token)",
         "mobilecoin fog-overseer --ingest-cluster-uris insecure-fog-ingest://ingest1:3226/,insecure-fog-ingest://ingest2:3226/ \\\n" +
           "      --database-url postgres://fog@localhost/recovery",
-        "curl -X POST http://127.0.0.1:4266/enable",
+        'echo "Authorization: Bearer $MC_ADMIN_TOKEN" | curl -X POST -H @- http://127.0.0.1:4266/enable',
       ),
     )
     .action(async (options: OverseerOptions) => {
       const { startOverseer } = await import("@mobilecoin-ts/fog-ingest");
       const { overseerListenHost: host, overseerListenPort: port, ingestClusterUris } = options;
+      const adminToken = readAdminToken();
+      requireAdminToken(adminToken, [host, ...ingestClusterUris.map((uri) => uri.host)]);
       await runServer({
         logName: "mc_fog_overseer",
         name: "Fog Overseer",
@@ -68,7 +73,7 @@ export function addFogOverseerCommand(program: Command, { terminal }: CommandCon
         async start({ keep, logger, metrics }) {
           const database = await openDatabase(options, "write", { keep, logger, metrics });
           const overseer = keep(
-            await startOverseer({ host, port, ingestClusterUris, database, logger, metrics }),
+            await startOverseer({ host, port, ingestClusterUris, adminToken, database, logger, metrics }),
           );
           printLine(terminal, `Fog overseer at ${overseer.url}, disabled (Ctrl-C to stop)`);
           return undefined;

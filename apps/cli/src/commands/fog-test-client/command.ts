@@ -14,7 +14,7 @@ import { IgnoredOption } from "../../options/ignored-option.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { parseBlockIndex, parseSeconds } from "../../options/shared-options.ts";
 import { readAccounts } from "../../reference/key-directory.ts";
-import { numberOptions, runServer } from "../../server/server-options.ts";
+import { adminOption, numberOptions, runServer } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 interface TestOptions {
@@ -60,11 +60,7 @@ export function addFogTestClientCommand(program: Command, { terminal }: CommandC
     .command("fog-test-client")
     .description("send payments between Fog accounts, and fail unless each one arrives in time")
     .addOption(required("--chain-id <id>", "chain id of the network", "MC_CHAIN_ID"))
-    .addOption(
-      new Option("--admin-listen-uri <uri>", "URI to listen on for admin tools (default: disabled)")
-        .env("MC_ADMIN_LISTEN_URI")
-        .argParser(uriOf("admin")),
-    )
+    .addOption(adminOption())
     .addOption(new Option("--continuous", "run until stopped, even after failures").env("MC_CONTINUOUS"))
     .addOption(
       new Option("--measure-after-deadline", "keep waiting for payments that miss the deadline").env(

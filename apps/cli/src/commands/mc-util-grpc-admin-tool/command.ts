@@ -1,5 +1,5 @@
 import { createClient } from "@connectrpc/connect";
-import { grpcTransport } from "@mobilecoin-ts/service";
+import { adminTransport, readAdminToken } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import type { Command } from "commander";
@@ -13,7 +13,7 @@ import { printLine } from "../../terminal/terminal.ts";
 export function addAdminToolCommand(program: Command, { terminal }: CommandContext): void {
   const tool = program
     .command("mc-util-grpc-admin-tool")
-    .description("query a server's admin API, or change its log filter");
+    .description("query a server's admin API, or change its log filter; sends the token in $MC_ADMIN_TOKEN");
   const add = (name: string, description: string) =>
     tool
       .command(name)
@@ -29,7 +29,7 @@ export function addAdminToolCommand(program: Command, { terminal }: CommandConte
     { uri }: { readonly uri: ServiceUri },
     call: (client: ReturnType<typeof createClient<typeof AdminAPI>>) => Promise<T>,
   ): Promise<T> => {
-    using transport = grpcTransport(uri);
+    using transport = adminTransport(uri, readAdminToken());
     return await call(createClient(AdminAPI, transport)).catch((cause: unknown) => {
       throw new CliError(`the request to ${uri} failed`, { cause });
     });

@@ -1,6 +1,6 @@
-import { type CallOptions, type Client, createClient } from "@connectrpc/connect";
+import { type CallOptions, type Client, Code, ConnectError, createClient } from "@connectrpc/connect";
 import { fixedDelays } from "@mobilecoin-ts/runtime";
-import { type GrpcTransport, grpcTransport, retry } from "@mobilecoin-ts/service/client";
+import { adminTransport, type GrpcTransport, retry } from "@mobilecoin-ts/service/client";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { AccountIngestAPI, type IngressPublicKeyRecord } from "@mobilecoin-ts/wire/gen/ingest_pb";
@@ -13,8 +13,10 @@ const RETRY_DELAY_MS = 100;
 const ANSWER_MS = 60_000;
 
 export interface IngestClientOptions {
-  /** How long to retry failed calls, regardless of the error. Defaults to 10 s. */
+  /** How long to retry failed calls, unless the server rejects the admin token. Defaults to 10 s. */
   readonly retrySeconds?: number;
+  /** The token for calls that change state. */
+  readonly adminToken?: string | undefined;
   /** Cancels pending calls and retries. */
   readonly signal?: AbortSignal;
 }
@@ -38,7 +40,7 @@ export class IngestClient implements Disposable {
   constructor(uri: ServiceUri, options: IngestClientOptions = {}) {
     this.uri = uri;
     this.#options = options;
-    this.#transport = grpcTransport(uri, { timeoutMs: ANSWER_MS });
+    this.#transport = adminTransport(uri, options.adminToken, { timeoutMs: ANSWER_MS });
     this.#client = createClient(AccountIngestAPI, this.#transport);
   }
 
@@ -110,7 +112,12 @@ export class IngestClient implements Disposable {
     const { retrySeconds = 10, signal } = this.#options;
     const cancelling = signal === undefined ? {} : { signal };
     const maxAttempts = 1 + Math.ceil((retrySeconds * 1_000) / RETRY_DELAY_MS);
-    return retry(() => call(cancelling), { delays: fixedDelays(RETRY_DELAY_MS), maxAttempts }, cancelling);
+    const isRetryable = (error: unknown) => ConnectError.from(error).code !== Code.Unauthenticated;
+    return retry(
+      () => call(cancelling),
+      { delays: fixedDelays(RETRY_DELAY_MS), maxAttempts },
+      { ...cancelling, isRetryable },
+    );
   }
 
   close(): void {

@@ -13,18 +13,21 @@ import {
   startHttpPages,
   textAnswer,
 } from "@mobilecoin-ts/service";
+import { guardAdminPages } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestClient } from "../client/ingest-client.ts";
 import { Overseer } from "./overseer.ts";
 
 export interface OverseerServerOptions {
-  /** The host to listen on for operator requests. The endpoints are unauthenticated. */
+  /** The host to listen on for operator requests. */
   readonly host: string;
   /** The port to listen on. Use 0 to pick a free port. */
   readonly port: number;
   /** The URIs of all servers in the cluster. */
   readonly ingestClusterUris: readonly ServiceUri[];
+  /** The cluster's token, which the overseer sends to the servers, and requires for `/enable` and `/disable`. */
+  readonly adminToken?: string | undefined;
   /** The recovery database. The caller is responsible for closing it. */
   readonly database: RecoveryDatabase;
   /** The interval between cluster checks. Defaults to 5 s. */
@@ -37,13 +40,13 @@ export interface OverseerServerOptions {
  * Starts an overseer, initially disabled, and returns its HTTP server (06 section 2.12). @throws ServiceError `Listen`
  */
 export async function startOverseer(options: OverseerServerOptions): Promise<HttpPages> {
-  const { host, port, database, intervalMs = 5_000, logger = silentLogger } = options;
+  const { host, port, adminToken, database, intervalMs = 5_000, logger = silentLogger } = options;
   const { metrics = new MetricsRegistry() } = options;
   await using parts = new AsyncDisposableStack();
   const stopping = new AbortController();
   const clients = (retrySeconds: number) =>
     options.ingestClusterUris.map((uri) =>
-      parts.use(new IngestClient(uri, { retrySeconds, signal: stopping.signal })),
+      parts.use(new IngestClient(uri, { retrySeconds, adminToken, signal: stopping.signal })),
     );
   const overseer = new Overseer({
     servers: clients(10),
@@ -79,7 +82,7 @@ export async function startOverseer(options: OverseerServerOptions): Promise<Htt
       host,
       port,
       logger,
-      pages: {
+      pages: guardAdminPages(host, adminToken, {
         "POST /enable": () => switched(true),
         "POST /disable": () => switched(false),
         "GET /status": async () =>
@@ -90,7 +93,7 @@ export async function startOverseer(options: OverseerServerOptions): Promise<Htt
           type: "application/json",
           body: await describeServers(watched),
         }),
-      },
+      }),
       onFailure(error) {
         logger.error({ err: error }, "overseer HTTP request failed");
         return textAnswer(500, "The request failed. See the overseer's log for details.\n");

@@ -87,6 +87,14 @@ export class KeyScan {
       await callServer(procedure, holder.uri, (client) => client.activate(), ACTIVATION_TIMEOUT_MS);
     } catch (error) {
       procedure.signal.throwIfAborted();
+      // Waiting would end with advice to report the key as lost.
+      if (error instanceof ConnectError && error.code === Code.Unauthenticated) {
+        throw new ProcedureError(
+          "Unauthenticated",
+          `${holder.uri} cannot be activated without its admin token`,
+          "set MC_ADMIN_TOKEN to the servers' value, and repeat the command",
+        );
+      }
       if (this.#options.removesLostPeers === true) await this.#removeLostPeer(holder, servers, error);
       return `${holder.uri} cannot be activated (${reasonOf(error)})`;
     }

@@ -3,6 +3,8 @@ import { CodedError } from "@mobilecoin-ts/runtime";
 type ProcedureErrorCode =
   /** A server does not respond. */
   | "Unreachable"
+  /** A server rejects the admin token. */
+  | "Unauthenticated"
   /** A server uses another recovery database. */
   | "OtherDatabase"
   /** The two clusters have a server in common. */

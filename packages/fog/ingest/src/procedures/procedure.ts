@@ -9,6 +9,8 @@ const POLL_INTERVAL_MS = 250;
 
 export interface Procedure {
   readonly database: RecoveryDatabase;
+  /** The token of the ingest servers. */
+  readonly adminToken?: string | undefined;
   /** Receives one line for each step. A line about `servers` concerns only an operator who has started them separately. */
   readonly print: (line: string, subject?: "servers") => void;
   /** How long a server may make no progress before the procedure fails, in milliseconds. */

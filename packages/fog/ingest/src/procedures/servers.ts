@@ -25,13 +25,14 @@ export interface Server {
 
 /** Calls a server once. @throws ConnectError, or a timeout error */
 export async function callServer<T>(
-  { signal }: Procedure,
+  { adminToken, signal }: Procedure,
   uri: ServiceUri,
   call: (client: IngestClient) => Promise<T>,
   timeoutMs = QUERY_TIMEOUT_MS,
 ): Promise<T> {
   using client = new IngestClient(uri, {
     retrySeconds: 0,
+    adminToken,
     signal: AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
   });
   return await call(client);

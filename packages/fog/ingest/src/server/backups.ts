@@ -10,6 +10,7 @@ import type { ServerState } from "./server-state.ts";
 export interface BackupsOptions {
   readonly enclave: TrustedHalf;
   readonly state: ServerState;
+  readonly adminToken: string | undefined;
   readonly logger: Logger;
 }
 
@@ -124,8 +125,8 @@ export class Backups {
     uris: readonly ServiceUri[] = this.#options.state.peers.others,
   ): Promise<T> {
     using connections = new DisposableStack();
-    const { enclave } = this.#options;
-    return await work(uris.map((uri) => connections.use(new IngestPeer(uri, enclave.calls))));
+    const { enclave, adminToken } = this.#options;
+    return await work(uris.map((uri) => connections.use(new IngestPeer(uri, enclave.calls, adminToken))));
   }
 
   /**

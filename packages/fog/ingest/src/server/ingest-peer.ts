@@ -2,7 +2,7 @@ import { type Client, createClient } from "@connectrpc/connect";
 import type { AttestedMessage } from "@mobilecoin-ts/attestation";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { attestPeer } from "@mobilecoin-ts/enclave/grpc";
-import { type GrpcTransport, grpcTransport } from "@mobilecoin-ts/service";
+import { adminTransport, type GrpcTransport } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { AccountIngestPeerAPI } from "@mobilecoin-ts/wire/gen/ingest_peer_pb";
@@ -28,10 +28,11 @@ export class IngestPeer implements Disposable {
   readonly #transport: GrpcTransport;
   readonly #client: Client<typeof AccountIngestPeerAPI>;
 
-  constructor(uri: ServiceUri, enclave: PeerCalls) {
+  /** @param adminToken The token for `setPeers` and `sendIngressKey`. */
+  constructor(uri: ServiceUri, enclave: PeerCalls, adminToken?: string) {
     this.uri = uri;
     this.#enclave = enclave;
-    this.#transport = grpcTransport(uri, { timeoutMs: ANSWER_MS });
+    this.#transport = adminTransport(uri, adminToken, { timeoutMs: ANSWER_MS });
     this.#client = createClient(AccountIngestPeerAPI, this.#transport);
   }
 

@@ -8,10 +8,15 @@ import type { ServiceUri } from "@mobilecoin-ts/wire";
 export interface IngestServerOptions {
   /** The responder id (`host:port`) by which peers identify this server. */
   readonly localNodeId: string;
-  /** The listen address for operators. It is unauthenticated, so restrict access to it. */
+  /** The listen address for operators. */
   readonly clientListen: ServiceUri | Omit<ListenAddress, "kind">;
-  /** The listen address for peers. It is unauthenticated, so restrict access to the cluster. */
+  /** The listen address for peers. Restrict access to the cluster. */
   readonly peerListen: ServiceUri | Omit<ListenAddress, "kind">;
+  /**
+   * The cluster's token, which operators and peers need in order to change this server's state. Without one, only a
+   * loopback listener accepts such calls. The value `off` accepts every caller.
+   */
+  readonly adminToken?: string | undefined;
   /** The URIs of all servers in the cluster, including this one. Defaults to this server only. */
   readonly peers?: readonly ServiceUri[];
   /** The source of blocks. The caller is responsible for closing both it and the database. */

@@ -14,6 +14,13 @@ export interface OperatorServiceOptions extends Omit<IngestControllerOptions, "p
   readonly fogReportId: string;
 }
 
+/** The methods that need no admin token. */
+export const READ_ONLY_OPERATOR_METHODS = [
+  AccountIngestAPI.method.getStatus,
+  AccountIngestAPI.method.getMissedBlockRanges,
+  AccountIngestAPI.method.getIngressKeyRecords,
+];
+
 /** Registers `account_ingest.AccountIngestAPI`, which operators use to control a server (06 section 2.7.3). */
 export function addOperatorService(router: ConnectRouter, options: OperatorServiceOptions): void {
   const { controller, state, database, chain, localNodeId, fogReportId } = options;

@@ -2,6 +2,7 @@ import { Code, ConnectError, type ConnectRouter } from "@connectrpc/connect";
 import { addAttestedService } from "@mobilecoin-ts/enclave/grpc";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
+import { AttestedApi } from "@mobilecoin-ts/wire/gen/attest_pb";
 import { AccountIngestPeerAPI } from "@mobilecoin-ts/wire/gen/ingest_peer_pb";
 import { STATUS_HEADERS } from "../status-headers.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
@@ -19,6 +20,13 @@ export interface PeerServiceOptions {
   readonly localNodeId: string;
   readonly logger: Logger;
 }
+
+/** The methods that need no admin token. The ingress key is encrypted for an attested enclave. */
+export const READ_ONLY_PEER_METHODS = [
+  AttestedApi.method.auth,
+  AccountIngestPeerAPI.method.getStatus,
+  AccountIngestPeerAPI.method.getIngressPrivateKey,
+];
 
 /** Registers `ingest_peer.AccountIngestPeerAPI` and the handshake for calls that transfer keys (06 section 2.7.3). */
 export function addPeerService(router: ConnectRouter, options: PeerServiceOptions): void {

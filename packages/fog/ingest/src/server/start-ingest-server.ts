@@ -16,7 +16,7 @@ import {
   sleep,
   startServer,
 } from "@mobilecoin-ts/service";
-import { reportChainStatus } from "@mobilecoin-ts/service/internal";
+import { guardAdminCalls, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
@@ -31,8 +31,8 @@ import { trackInvocationCount } from "./invocation-count.ts";
 import { exportKeyMetrics } from "./key-metrics.ts";
 import { syncKeyRecords } from "./key-records.ts";
 import { LeaseKeeper } from "./lease-keeper.ts";
-import { addOperatorService } from "./operator-service.ts";
-import { addPeerService } from "./peer-service.ts";
+import { addOperatorService, READ_ONLY_OPERATOR_METHODS } from "./operator-service.ts";
+import { addPeerService, READ_ONLY_PEER_METHODS } from "./peer-service.ts";
 import { PeerSet } from "./peer-set.ts";
 import { recoverKey } from "./recover-key.ts";
 import { ReportPublisher } from "./report-publisher.ts";
@@ -71,7 +71,7 @@ export interface IngestServer extends AsyncDisposable {
  * from a peer; EnclaveError; RecoveryError
  */
 export async function startIngestServer(options: IngestServerOptions): Promise<IngestServer> {
-  const { localNodeId, peers, database, blocks, logger = silentLogger } = options;
+  const { localNodeId, peers, adminToken, database, blocks, logger = silentLogger } = options;
   const { metrics: registry = new MetricsRegistry() } = options;
   const { userCapacity = DEFAULT_USER_CAPACITY } = options;
   if (peers !== undefined) requireDistinct(peers);
@@ -121,19 +121,17 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   const lease = new LeaseKeeper({ coordination, localNodeId, isEnabled: automaticFailover, logger });
   const common = { enclave, state, lease, chain, database, blocks, localNodeId, metrics, logger };
   const publisher = new ReportPublisher({ ...common, fogReportId });
-  const backups = new Backups(common);
+  const backups = new Backups({ ...common, adminToken });
   const controller = new IngestController({ ...common, backups, publisher });
   const ledger = parts.use(new LedgerHeight(blocks, logger));
   const status = new IngestStatus(state, ledger);
   parts.use(reportChainStatus(registry, "fog-ingest", () => status.chainStatus));
 
-  const shared = {
-    logger,
-    metrics: registry,
-    interceptors: [serviceMetrics(registry, "fog_ingest_service")],
-  };
+  const shared = { logger, metrics: registry };
+  const countCalls = serviceMetrics(registry, "fog_ingest_service");
   const peerServer = await listen(options.peerListen, "ingestPeer", {
     ...shared,
+    interceptors: [countCalls, guardAdminCalls(options.peerListen.host, adminToken, READ_ONLY_PEER_METHODS)],
     routes(router) {
       healthRoutes(router);
       addPeerService(router, { ...common, controller });
@@ -146,6 +144,10 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   }
   const clientServer = await listen(options.clientListen, "fogIngest", {
     ...shared,
+    interceptors: [
+      countCalls,
+      guardAdminCalls(options.clientListen.host, adminToken, READ_ONLY_OPERATOR_METHODS),
+    ],
     routes(router) {
       healthRoutes(router, {
         status: () => (status.notReadyReason === undefined ? "SERVING" : "NOT_SERVING"),

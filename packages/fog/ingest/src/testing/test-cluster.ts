@@ -66,7 +66,7 @@ export class TestCluster implements AsyncDisposable {
       pollIntervalMs: 10,
       ...options,
     });
-    const client = new IngestClient(server.clientUri, { retrySeconds: 0 });
+    const client = new IngestClient(server.clientUri, { retrySeconds: 0, adminToken: options.adminToken });
     const close = async () => {
       client.close();
       await server.close();

@@ -10,6 +10,6 @@ export function checkSignedCapacity(capacity: number, signed: number): void {
   if (capacity === 0 ? signed === 0 : capacity <= signed) return;
   throw new ShardError(
     "InvalidState",
-    `--oblivious-outputs must match the enclave's manifest: expected ${signed ? `1 to ${signed}` : "none"}, got ${capacity || "none"}; change the server's option, or pass its value to mobilecoin enclave manifest`,
+    `--oblivious-outputs must match the enclave's manifest: expected ${signed ? `1 to ${signed}` : "off"}, got ${capacity || "off"}; change the server's option, or pass its value to mobilecoin enclave manifest`,
   );
 }

@@ -157,7 +157,7 @@ export class CapacityPlanner {
       const wanted = Math.min(MAX_OUTPUT_CAPACITY, roundUp(entries + 2 * HEADROOM));
       return {
         message: `${manifestFile} is too small: it has room for ${formatCount(ceiling)} outputs, but Fog ${part} must hold more than ${formatCount(entries)}`,
-        advice: `keep its other options, and generate it with at least: mobilecoin enclave manifest --program fog-${part} --capacity ${wanted}${hasOutputMap ? ` --oblivious-outputs ${wanted}` : ""}`,
+        advice: `keep its other options, and generate it with at least: mobilecoin enclave manifest --program fog-${part} --capacity ${wanted}${part === "ledger" ? ` --oblivious-outputs ${hasOutputMap ? wanted : "off"}` : ""}`,
       };
     }
     const least = this.#addHeadroom(0);

@@ -11,6 +11,7 @@ import {
   startHttpPages,
   textAnswer,
 } from "../server/http-pages.ts";
+import { guardAdminPages } from "./admin-guard.ts";
 
 export interface AdminHttpGatewayOptions {
   /** A connection to the service's admin listener. */
@@ -18,6 +19,8 @@ export interface AdminHttpGatewayOptions {
   readonly host: string;
   /** The port to listen on. 0 selects a free port. */
   readonly port: number;
+  /** The token that callers need in order to change the log filter. Without one, they can do so only on loopback. */
+  readonly adminToken?: string | undefined;
   readonly logger?: Logger;
 }
 
@@ -59,7 +62,13 @@ export async function startAdminHttpGateway(options: AdminHttpGatewayOptions): P
       return metricsAnswer(metrics);
     },
   };
-  return startHttpPages({ host, port, pages, onFailure: (error) => failure(error, logger), logger });
+  return startHttpPages({
+    host,
+    port,
+    pages: guardAdminPages(host, options.adminToken, pages),
+    onFailure: (error) => failure(error, logger),
+    logger,
+  });
 }
 
 const html = (body: string): HttpAnswer => ({ status: 200, type: "text/html; charset=utf-8", body });

@@ -19,8 +19,8 @@ export interface AdminOptions {
 }
 
 /**
- * Registers `admin.AdminAPI` (04 section 2.9.4). The API is unauthenticated, so serve it only on an address restricted
- * to operators.
+ * Registers `admin.AdminAPI` (04 section 2.9.4). The routes do not authenticate callers, so serve them with
+ * `startAdminServer`.
  */
 export function adminRoutes(router: ConnectRouter, options: AdminOptions): void {
   const { name, id, metrics, logger } = options;

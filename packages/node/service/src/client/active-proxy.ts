@@ -73,7 +73,7 @@ export function registerDirectHost(setting: string, host: string): void {
   permanentBypasses.add(bypass);
 }
 
-function isLoopback(host: string): boolean {
+export function isLoopback(host: string): boolean {
   return host === "::1" || (isIPv4(host) && host.startsWith("127."));
 }
 

@@ -8,6 +8,8 @@ export interface HttpAnswer {
   readonly type: string;
   readonly body: string;
   readonly location?: string;
+  /** The `www-authenticate` header, which makes a browser prompt for a password. */
+  readonly challenge?: string;
 }
 
 export interface HttpPagesOptions {
@@ -74,6 +76,7 @@ export function sendAnswer(response: ServerResponse | Http2ServerResponse, reply
       "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; frame-ancestors 'none'",
     "cache-control": "no-store",
     ...(reply.location === undefined ? {} : { location: reply.location }),
+    ...(reply.challenge === undefined ? {} : { "www-authenticate": reply.challenge }),
   };
   response.statusCode = reply.status;
   for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);

@@ -137,10 +137,7 @@ function addHostOptions(command: Command): Command {
     )
     .option("--tls-key <file>", "private key of --tls-certificate")
     .option("--listen <host:port>", "public port (default: the URL's port, or 127.0.0.1:3225 behind a proxy)")
-    .option(
-      "--admin <host:port>",
-      "unauthenticated port for metrics and health checks (default: 127.0.0.1:8800)",
-    )
+    .option("--admin <host:port>", "private port for metrics and health checks (default: 127.0.0.1:8800)")
     .option(
       "--peer-address <host:port>",
       "address at which other hosts reach this one (default: this machine's private IPv4 address, port 8090)",
@@ -157,7 +154,7 @@ function addHostOptions(command: Command): Command {
     .option("--view-manifest <file>", "Gramine manifest of fog-view")
     .option(
       "--ledger-manifest <file>",
-      "Gramine manifest of fog-ledger, which hides ring members only if generated with --oblivious-outputs",
+      "Gramine manifest of fog-ledger, which hides ring members only if generated with a capacity for --oblivious-outputs",
     )
     .option("--pccs-url <url>", "PCCS that provides collateral for SGX quotes (default: Intel's service)")
     .option("--pccs-ca <file>", "PEM file of the private CA that signed the PCCS certificate");

@@ -61,7 +61,7 @@ const COMMENTS: Optional<Setting> = {
   url: "The public URL. It is part of your users' addresses, so never change it.",
   database: "The PostgreSQL database that all hosts share.",
   listen: "The public port. It serves plain text unless tls_certificate and tls_key are set.",
-  admin: "Metrics and health checks. This port is unauthenticated, so keep it private.",
+  admin: "Metrics and health checks. Anyone who can reach this port can read them, so keep it private.",
   peerAddress: "The private address at which other hosts reach this one. It also identifies this host.",
   tlsCertificate: "The public port's PEM files, which are reloaded when they change.",
   archives: "The block archives, which replace those in the network's description.",
