@@ -53,14 +53,14 @@ function createSenderMemo(paymentRequestId: bigint): Memo {
 }
 
 /** Pays a subaddress in a new block, and returns the output's key image. */
-function pay(index: bigint, value: bigint, memo = createSenderMemo(index)): Uint8Array {
+function pay(index: bigint, value: bigint, memo: Memo | Uint8Array = createSenderMemo(index)): Uint8Array {
   const recipient = account.subaddress(index);
   const { txOut, sharedSecret } = createTxOut({
     blockVersion: blockVersion(4),
     amount: { value, tokenId: 0n },
     recipient,
     eFogHint: network.hintFor(recipient),
-    memo: () => formatMemo(memo),
+    memo: () => (memo instanceof Uint8Array ? memo : formatMemo(memo)),
   });
   network.append([txOut]);
   return keyImageOf(recoverOnetimePrivateKey(sharedSecret, account.subaddressSpendPrivateKey(index)));
@@ -147,7 +147,8 @@ test.each(SOURCES)("a %s wallet claims the payments that its stored state left u
 
 test.each(SOURCES)("a %s wallet ignores a request id that is not the output's subaddress", async (source) => {
   for (const id of [0n, 1n, OTHER_INVOICE, 2n ** 64n - 1n]) pay(INVOICE, MOB, createSenderMemo(id));
-  payAddress(OTHER_INVOICE, MOB);
+  const unknownType = formatMemo(createSenderMemo(OTHER_INVOICE)).with(0, 0xff);
+  pay(OTHER_INVOICE, MOB, unknownType);
   pay(FIRST_RESERVED_SUBADDRESS, MOB);
   await using wallet = await open(source);
   expect(await recoverTotal(wallet)).toBe(0n);
