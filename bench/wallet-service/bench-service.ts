@@ -22,6 +22,7 @@ export function startService(folder: string, network: StoredLedger): Promise<Wal
     network,
     host: "127.0.0.1",
     port: 0,
+    noApiKey: true,
     logger: createLogger({ name: "mc_wallet_service", level: "warn" }),
     metrics: new MetricsRegistry({ program: "mobilecoind", processMetrics: true }),
   });

@@ -12,6 +12,7 @@ const network = await NetworkAccess.open(plan);
 const service = await startWalletService({
   ...{ folder: join(directory, "service"), passphrase: "soak test", network },
   ...{ host: "127.0.0.1", port: 0 },
+  noApiKey: true,
   logger: createLogger({ name: "mc_wallet_service", level: "warn" }),
   metrics: new MetricsRegistry({ program: "mobilecoind", processMetrics: true }),
 });

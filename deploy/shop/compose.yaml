@@ -25,15 +25,16 @@ services:
     environment:
       MC_API_KEY: ${ADMIN_KEY:?set it in .env}
       MC_WALLET_DB: /var/lib/mobilecoin/wallet
-      # Unless it is true, Fog's operator can invent a payment.
-      MC_VERIFY_BLOCKS: ${VERIFY_BLOCKS:-false}
+      # Without this variable, naming archives would make the service store a ledger.
+      MC_VERIFY_BLOCKS: "true"
       # If it is empty, blocks come from the network's published archives.
       MC_TX_SOURCE_URL: ${ARCHIVES:-}
       # If it is empty, checkout pages do not link to a web wallet.
       MC_CHECKOUT_WALLET_URL: ${WEB_WALLET_URL:-}
-      # The daily fee budgets are 0.08 MOB and 0.512 eUSD.
-      MC_MOVE_INVOICE_FUNDS: ${MOVE_BUDGETS:-0:80000000000,1:512000}
+      # If it is empty, each token's daily budget is 200 minimum fees.
+      MC_MOVE_INVOICE_FUNDS: ${MOVE_BUDGETS:-}
       MC_MOVE_INVOICE_FUNDS_AFTER: ${MOVE_AFTER:-600}
+      MC_NO_MOVE_INVOICE_FUNDS: ${NO_MOVES:-false}
     ports:
       # Without 127.0.0.1, Docker would publish the API to the internet, even if ufw blocks the port.
       - 127.0.0.1:${API_PORT:-9090}:9090

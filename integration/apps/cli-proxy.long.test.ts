@@ -67,6 +67,7 @@ test.each([
     [
       command,
       ...flags,
+      "--no-api-key",
       "--chain-id=memory",
       `--network=${network.file}`,
       `--ledger-db=${join(network.dataDir, "ledger")}`,

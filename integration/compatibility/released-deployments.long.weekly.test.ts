@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Devnet, nodeArchiveFolder } from "@mobilecoin-ts/devnet";
+import { Devnet } from "@mobilecoin-ts/devnet";
 import { describe, expect, type TestContext, test } from "vitest";
 import { parse } from "yaml";
 import { z } from "zod";
@@ -154,10 +154,6 @@ describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ v
 
     await shop.run(`cd '${release.directory}'`);
     for (const keyword of ["mkdir", "save NETWORK"]) await runOldStep(keyword);
-    // A devnet publishes no archives. From release 0.8, a new shop needs them because it verifies blocks.
-    const saveArchives = `save ARCHIVES '${nodeArchiveFolder(devnet.plan.nodes[0]!)}'`;
-    if (findShopStep(release.directory, "save NETWORK").includes("VERIFY_BLOCKS"))
-      await shop.run(saveArchives);
     shop.addImage(await shop.run("docker-compose config --images wallet"), release);
     for (const keyword of ["compose up", "create_account"]) await runOldStep(keyword);
     await shop.run('save SHOP_KEY "$(wallet new-key shop --scopes invoices)"');
@@ -167,10 +163,6 @@ describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ v
 
     await shop.run(`cd '${root}'\n${findShopStep(root, "shop-before")}`);
     expect(await shop.run(findShopStep(root, "--force-recreate"))).toContain(VERSION);
-    expect(await runOldStep("invoice.state")).toBe(state);
-
-    await shop.run(`save VERIFY_BLOCKS true\n${saveArchives}`);
-    await shop.run(findShopStep(root, "--force-recreate"));
     expect(await runOldStep("invoice.state")).toBe(state);
     expect(await shop.run("ls ~/shop-before-*/backups")).toMatch(/\.backup$/);
   });

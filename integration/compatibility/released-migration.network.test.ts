@@ -93,7 +93,8 @@ describeReleases(
     test("moves a directory to SQLite only with the right passphrase, and leaves it unusable for older releases", async () => {
       const folder = join(directory, "copy");
       cpSync(join(directory, "service"), folder, { recursive: true });
-      const start = (passphrase: string) => startWalletService({ folder, passphrase, network, port: 0 });
+      const start = (passphrase: string) =>
+        startWalletService({ folder, passphrase, network, port: 0, noApiKey: true });
       const readOldStore = async () => {
         const store = lmdbStore(join(folder, "wallet"));
         const found = { version: await readKeyringVersion(store), records: (await store.names("")).length };
@@ -122,7 +123,8 @@ describeReleases(
       const [released, lmdbFile] = [join(directory, "service"), join(folder, "wallet/data.mdb")];
       cpSync(released, folder, { recursive: true });
       writeFileSync(join(folder, "wallet/wallet.sqlite"), "");
-      const start = () => startWalletService({ folder, passphrase: expected.passphrase, network, port: 0 });
+      const start = () =>
+        startWalletService({ folder, passphrase: expected.passphrase, network, port: 0, noApiKey: true });
       {
         await using service = await start();
         expect(service.engine.accounts.map(({ id }) => id)).toContain(expected.accountId);

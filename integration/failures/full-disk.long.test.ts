@@ -124,7 +124,7 @@ describe.skipIf(!canMount || !hasPromtool())("on a full disk", () => {
         "--wallet-db",
         join(disk.path, "wallet"),
       ],
-      ...["--passphrase-file", passphrase, "--listen-port", "0", "--no-mobilecoind"],
+      ...["--passphrase-file", passphrase, "--listen-port", "0", "--no-mobilecoind", "--no-api-key"],
     ]);
     const [, url] = await service.says(/at (http:\S+)\/wallet\/v2/);
     const readReadiness = async () => (await fetch(`${url}/ready`)).json();

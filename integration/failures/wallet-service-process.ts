@@ -42,7 +42,7 @@ export async function startWalletServiceProcess(
   const service = startMobilecoin(
     [
       ...["wallet-service", "--network", networkFile, "--wallet-db", join(directory, "wallet")],
-      ...["--sync-ledger", "--listen-port", "0", "--no-mobilecoind"],
+      ...["--sync-ledger", "--listen-port", "0", "--no-mobilecoind", "--no-api-key"],
     ],
     { ...env, MC_PASSWORD: "practice" },
   );

@@ -18,7 +18,15 @@ test("a standby with its own directory takes over, and both services survive a d
   const start = (index: number) =>
     startMobilecoin(
       [
-        ...["wallet-service", "--offline", "--standby", "--no-mobilecoind", "--lease-seconds", "6"],
+        ...[
+          "wallet-service",
+          "--offline",
+          "--standby",
+          "--no-mobilecoind",
+          "--no-api-key",
+          "--lease-seconds",
+          "6",
+        ],
         ...["--wallet-db", join(directory.path, `machine${index}`), "--listen-port", String(ports[index])],
       ],
       { ...process.env, MC_PASSWORD: "green cup", MC_WALLET_DATABASE_URL: postgres.url },

@@ -195,6 +195,7 @@ test("mobilecoind returns signatures from the converted watcher database and fro
     ...["mobilecoind", "--chain-id", "local", "--network", at("network.json"), "--tx-source-url", archive],
     ...["--ledger-db", at("synced"), "--watcher-db", at("watcher-db"), "--mobilecoind-db", at("monitors")],
     ...["--listen-uri", "insecure-mobilecoind://127.0.0.1:0/", "--poll-interval", "1", "--num-workers", "1"],
+    "--no-api-key",
   ]);
   const [, uri = ""] = await daemon.says(/mobilecoind at (\S+)/);
   using transport = grpcTransport(new ServiceUri("mobilecoind", uri));

@@ -57,7 +57,15 @@ class Pair implements AsyncDisposable {
       const database = { url: `postgres://postgres@127.0.0.1:${relay.port}/postgres`, leaseMs: 3_000 };
       try {
         await using service = await startWalletService({
-          ...{ folder, database, network, passphrase: "green cup", scryptCostLog2: 4, port: 0 },
+          ...{
+            folder,
+            database,
+            network,
+            passphrase: "green cup",
+            scryptCostLog2: 4,
+            port: 0,
+            noApiKey: true,
+          },
           standby: { signal },
         });
         this.#active = { service, relay };

@@ -89,10 +89,13 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
         scryptCostLog2: 4,
         network,
         port: 0,
+        noApiKey: true,
       },
       ...(url && { database: { url } }),
       ...options,
     });
+
+  const readReady = async (url: string) => (await fetch(`${url}/ready`)).json();
 
   test.for(storeChecks)("$name", async ({ run }) => {
     await using held = await holdLease((await newDatabase())());
@@ -275,6 +278,86 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     await active.close();
     await using standby = await waiting;
     expect(standby.engine.accounts).toMatchObject([{ id }]);
+  });
+
+  test("creates no table without an API key", async () => {
+    const url = (await newDatabase())();
+    await expect(start(url, { noApiKey: false, standby: {} })).rejects.toMatchObject({
+      code: "ApiKeyRequired",
+    });
+    await using database = new WalletDatabase(url);
+    expect(await database.hasTables()).toBe(false);
+  });
+
+  test("stops a standby without MC_API_KEY as soon as the last stored key is revoked", async () => {
+    const url = (await newDatabase())();
+    await using active = await start(url, { apiKey: "operator" });
+    const manage = async (path: string, body: object) => {
+      const headers = { "content-type": "application/json", "x-api-key": "operator" };
+      return (await fetch(active.url + path, { method: "POST", headers, body: JSON.stringify(body) })).json();
+    };
+    const { key } = await manage("/keys", { name: "shop", scopes: ["read"] });
+    const [standbyPort = 0] = await freePorts(1);
+    const standby = start(url, { noApiKey: false, standby: {}, port: standbyPort });
+    const rejected = expect(standby).rejects.toMatchObject({ code: "ApiKeyRequired" });
+    await expect.poll(() => readReady(`http://127.0.0.1:${standbyPort}`)).toMatchObject({ state: "standby" });
+    await manage("/keys/revoke", { id: key.id });
+    await rejected;
+  });
+
+  test("lets only a standby wait for an unreachable database before it finds the API keys", async () => {
+    const [closedPort = 0, standbyPort = 0] = await freePorts(2);
+    const url = (await newDatabase())(closedPort);
+    await expect(start(url, { noApiKey: false })).rejects.toMatchObject({ name: "PostgresError" });
+    const standby = start(url, { noApiKey: false, standby: {}, port: standbyPort });
+    const rejected = expect(standby).rejects.toMatchObject({ code: "ApiKeyRequired" });
+    await expect
+      .poll(() => readReady(`http://127.0.0.1:${standbyPort}`))
+      .toMatchObject({ state: "database_unreachable" });
+    using _ = await startRelay(port, { port: closedPort });
+    await rejected;
+  });
+
+  test("reports a failed renewal in /health and /ready, but not in /active", async () => {
+    const [relayPort = 0] = await freePorts(1);
+    using first = await startRelay(port, { port: relayPort });
+    const url = (await newDatabase())(relayPort);
+    await using service = await start(url, { database: { url, leaseMs: 60_000 } });
+    const readStatuses = () =>
+      Promise.all(
+        ["health", "ready", "active"].map(async (page) => (await fetch(`${service.url}/${page}`)).status),
+      );
+    await expect.poll(readStatuses).toEqual([200, 200, 200]);
+
+    first[Symbol.dispose]();
+    await expect.poll(readStatuses).toEqual([503, 503, 200]);
+    expect(await readReady(service.url)).toMatchObject({ is_ready: false, state: "storeUnavailable" });
+
+    using _ = await startRelay(port, { port: relayPort });
+    await expect.poll(readStatuses).toEqual([200, 200, 200]);
+    await service.close();
+  });
+
+  test("reports the first failed write, long before a renewal is overdue", async () => {
+    const [relayPort = 0] = await freePorts(1);
+    using first = await startRelay(port, { port: relayPort });
+    await using held = await holdLease((await newDatabase())(relayPort));
+    first[Symbol.dispose]();
+    const write = held.lease.write((queries) => queries.query("SELECT 1"));
+    await expect.poll(() => held.lease.findProblem()).toContain("not being renewed");
+
+    using _ = await startRelay(port, { port: relayPort });
+    await write;
+    expect(held.lease.findProblem()).toBeUndefined();
+  });
+
+  test("reports a renewal that gets no response, while the lease is still held", async () => {
+    using relay = await startRelay(port);
+    await using held = await holdLease((await newDatabase())(relay.port), 15_000);
+    await expect.poll(() => held.lease.findProblem()).toBeUndefined();
+    relay.silenceAll();
+    await expect.poll(() => held.lease.findProblem()).toContain("not being renewed");
+    expect(held.lease.lost.aborted).toBe(false);
   });
 
   test("stops a standby as soon as its passphrase is outdated", async () => {

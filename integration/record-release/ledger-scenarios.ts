@@ -164,7 +164,13 @@ async function useService(
   use: (client: ServiceClient, accountId: string) => Promise<string>,
 ): Promise<string> {
   using directory = mkdtempDisposableSync(join(tmpdir(), "service-"));
-  const options = { folder: directory.path, passphrase: "released", scryptCostLog2: 4, port: 0 };
+  const options = {
+    folder: directory.path,
+    passphrase: "released",
+    scryptCostLog2: 4,
+    port: 0,
+    noApiKey: true,
+  };
   await using service = await startWalletService({ ...options, network });
   const { id } = await service.engine.importAccount({ accountKey });
   await readUntil(async () => service.engine.syncStatus.isSynced, Boolean);

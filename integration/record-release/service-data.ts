@@ -57,7 +57,13 @@ async function fillStore(
 ): Promise<Expected["service"]> {
   const passphrase = "released";
   const network = loseFirstTransaction(ledger);
-  await using service = await startWalletService({ ...options, network, passphrase, port: 0 });
+  await using service = await startWalletService({
+    ...options,
+    network,
+    passphrase,
+    port: 0,
+    noApiKey: true,
+  });
   const accountKey = AccountKey.random();
   const { id: accountId } = await service.engine.importAccount({ accountKey });
   const settings = { name: "shop", scopes: ["read", "build", "submit", "manage"] };

@@ -29,7 +29,7 @@ export async function startVerifiedService(
   resources: AsyncDisposableStack,
 ): Promise<ServiceClient> {
   const words = [
-    ["wallet-service", "--verify-blocks"],
+    ["wallet-service", "--verify-blocks", "--no-api-key"],
     ["--wallet-db", path],
     ["--listen-port", "0"],
     ["--network", plan.services!.app],

@@ -12,7 +12,7 @@ import {
   requestTestFunds,
 } from "@mobilecoin-ts/client";
 import { verifyWebhook } from "@mobilecoin-ts/client/service";
-import { Devnet, nodeArchiveFolder } from "@mobilecoin-ts/devnet";
+import { Devnet } from "@mobilecoin-ts/devnet";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { listMissing } from "../../scripts/test-run/requirements.ts";
@@ -96,8 +96,6 @@ test("the shop guide takes orders, refunds, restores, withdraws and recovers fro
   const install = next("mkdir");
   await first.run(install);
   await first.run(next(`save NETWORK ${url}`));
-  // A devnet publishes no archives.
-  await first.run(`save ARCHIVES '${nodeArchiveFolder(devnet.plan.nodes[0]!)}'`);
   const modes = ["", ".env", "passphrase"].map((name) => statSync(join(first.shop, name)).mode & 0o777);
   expect(modes).toEqual([0o700, 0o600, 0o644]);
   await first.run(next("doctor"));
@@ -172,15 +170,14 @@ test("the shop guide takes orders, refunds, restores, withdraws and recovers fro
   await expect.poll(() => first.run(readState), POLL).toBe("paid");
   first[Symbol.dispose]();
   await second.run("save WEB_WALLET_URL https://wallet.invalid/");
-  await second.run(next("restore"));
+  await second.run(next("save NO_MOVES true"));
   await second.run(`INVOICE='${storedResponse}'\n${next("expires_at")}`);
-  // This step is only for a shop that runs over Fog.
-  next("resync_account");
   const terms = ".invoice.reference,.invoice.return_url,.invoice.expires_at";
   expect(await second.run(readState.replace(".invoice.state", terms))).toBe(
     await second.run(`jq -r ${terms} <<< "$INVOICE"`),
   );
   await expect.poll(() => second.run(readState), POLL).toBe("paid");
+  await second.run(next("save NO_MOVES false"));
   await expect.poll(() => second.run(readBackupOnly), POLL).toBe("{}");
   await expect.poll(() => second.run(refund), POLL).toBe("succeeded");
   await takeOrder(second, "test-order-3");

@@ -195,7 +195,7 @@ async function bringUp(deployment: Deployment, release: Release): Promise<void> 
   for (const port of WALLET_PORTS) {
     await deployment.run({
       isServer: true,
-      commands: `export MC_PASSWORD=practice\nmobilecoin wallet-service --network wallets.json --wallet-db wallet${port} --listen-port ${port} --no-mobilecoind --standby`,
+      commands: `export MC_PASSWORD=practice MC_NO_API_KEY=true\nmobilecoin wallet-service --network wallets.json --wallet-db wallet${port} --listen-port ${port} --no-mobilecoind --standby`,
     });
   }
 }

@@ -10,7 +10,7 @@ import {
   keyImagesOf,
   type Tx,
 } from "@mobilecoin-ts/transaction";
-import { openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
+import { type EngineOptions, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { ApiClient } from "../../packages/wallet/service/src/testing/api-client.ts";
@@ -26,8 +26,19 @@ const DELAY_MS = 600_000;
 const EUSD_FEE = 1_024n;
 const CUSTOMER = AccountKey.random().defaultSubaddress;
 
-/** Opens a shop whose budget covers one move a day in each token. */
-async function openShop(source: "fog" | "ledger") {
+const ONE_MOVE_A_DAY = {
+  invoiceMoves: {
+    dailyFees: new Map([
+      [0n, FEE],
+      [1n, EUSD_FEE],
+    ]),
+  },
+};
+
+async function openShop(
+  source: "fog" | "ledger",
+  options: Pick<EngineOptions, "invoiceMoves"> = ONE_MOVE_A_DAY,
+) {
   const network = await MemoryFogNetwork.create();
   network.fund(CUSTOMER, Array<bigint>(40).fill(1n));
   const fog = network.reports.fogAt("insecure-fog://localhost");
@@ -44,12 +55,7 @@ async function openShop(source: "fog" | "ledger") {
       pollInterval: 5,
       signerFor: createInlineSigner,
       network: source === "fog" ? network.fog : network,
-      invoiceMoves: {
-        dailyFees: new Map([
-          [0n, FEE],
-          [1n, EUSD_FEE],
-        ]),
-      },
+      ...options,
       logger: Object.assign(Object.create(silentLogger), { warn }),
       clock: {
         now: () => systemClock.now() + skippedMs,
@@ -128,6 +134,56 @@ test("the recovery phrase finds a quiet shop's funds after the delay, and no fee
     expect(entries).toMatchObject([{ isIncomplete: true }, { isIncomplete: true }]);
     expect(new Set(entries.flatMap(({ balanceChanges }) => balanceChanges))).toEqual(new Set(moved));
   }
+});
+
+test("a service with a ledger moves every token by default", async () => {
+  const shop = await openShop("ledger", {});
+  await shop.sell("1", MOB);
+  await shop.sell("2", 5_000_000n, 1n);
+  await shop.skipDelay();
+  await expect.poll(shop.readBackupOnly, PATIENTLY).toEqual({});
+  expect(shop.warn).not.toHaveBeenCalled();
+});
+
+test.for([
+  ["fog", {}],
+  ["ledger", { invoiceMoves: false }],
+] as const)("a service over %s with the options %j moves nothing", async ([source, options]) => {
+  const shop = await openShop(source, options);
+  await shop.sell("1", MOB);
+  await shop.restart();
+  await shop.skipDelay();
+  expect(shop.network.proposed).toEqual([]);
+});
+
+test("a higher fee pauses moves, unless the operator has set a budget", async () => {
+  const options: { invoiceMoves?: { dailyFees: Map<bigint, bigint> } } = {};
+  const shop = await openShop("ledger", options);
+  await shop.sell("1", MOB);
+  shop.network.minimumFees = new Map([[0n, FEE + 1n]]);
+  await shop.restart();
+  await expect.poll(() => shop.warn.mock.lastCall?.[1], PATIENTLY).toMatch(/fee is unusually high/);
+  expect(shop.network.proposed).toEqual([]);
+
+  options.invoiceMoves = { dailyFees: new Map([[0n, FEE + 1n]]) };
+  await shop.restart();
+  await expect.poll(shop.readBackupOnly, PATIENTLY).toEqual({});
+});
+
+test("the default budget is 200 minimum fees", async () => {
+  const shop = await openShop("ledger", {});
+  await shop.sell("1", MOB);
+  await shop.restart();
+  await expect.poll(shop.readBackupOnly, PATIENTLY).toEqual({});
+
+  // After the fee has dropped this far, the first move cost just over 199 fees.
+  shop.network.minimumFees = new Map([[0n, FEE / 199n]]);
+  await shop.sell("2", MOB);
+  await shop.restart();
+  await expect.poll(() => shop.warn.mock.lastCall?.[1], PATIENTLY).toMatch(/budget is used up/);
+  shop.network.minimumFees = new Map([[0n, FEE / 199n + 1n]]);
+  await shop.restart();
+  await expect.poll(shop.readBackupOnly, PATIENTLY).toEqual({});
 });
 
 test("a restart ends the delay but keeps the budget, and a late payment moves a day later", async () => {

@@ -11,7 +11,7 @@ export async function fetchServiceDocument(path: string): Promise<string> {
   const network = new MemoryLedger();
   network.fund(AccountKey.random().defaultSubaddress, [1n]);
   const options = { folder: directory.path, passphrase: "released", scryptCostLog2: 4, port: 0, network };
-  await using service = await startWalletService(options);
+  await using service = await startWalletService({ ...options, noApiKey: true });
   const response = await fetch(service.url + path, { headers: { connection: "close" } });
   if (!response.ok) throw new Error(`expected status 200 from ${path}, got ${response.status}`);
   return await response.text();

@@ -48,10 +48,10 @@ export function listSeparateFogSteps(): Step[] {
   --fog-view insecure-fog-view://localhost:4655/ --fog-ledger insecure-fog-ledger://localhost:4660/ \
   --fog-report insecure-fog://localhost:4622 --fog-authority root.pem > wallets.json`),
     serve(
-      "MC_PASSWORD=practice mobilecoin wallet-service --network wallets.json --wallet-db treasury --listen-port 4670 --no-mobilecoind",
+      "MC_PASSWORD=practice mobilecoin wallet-service --network wallets.json --wallet-db treasury --listen-port 4670 --no-mobilecoind --no-api-key",
     ),
     serve(
-      "MC_PASSWORD=practice env -u MC_LEDGER_DB mobilecoin wallet-service --network wallets.json --wallet-db phone --listen-port 4671 --no-mobilecoind",
+      "MC_PASSWORD=practice env -u MC_LEDGER_DB mobilecoin wallet-service --network wallets.json --wallet-db phone --listen-port 4671 --no-mobilecoind --no-api-key --no-verify-blocks",
     ),
     run(String.raw`ask() {
   curl -sS http://localhost:$1/wallet/v2 -H 'Content-Type: application/json' -d "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"$2\",\"params\":$3}"

@@ -96,7 +96,7 @@ export async function scanViewOnly(setting: Setting, verifiesBlocks = false): Pr
     ...[...MOBILECOIN, "wallet-service", "--network", writeNetwork(setting)],
     ...(verifiesBlocks ? ["--verify-blocks"] : ["--ledger-db", ledger]),
     ...["--wallet-db", join(directory, "accounts"), "--passphrase-file", passphrase],
-    ...["--listen-port", `${port}`, "--no-mobilecoind"],
+    ...["--listen-port", `${port}`, "--no-mobilecoind", "--no-api-key"],
   ];
   const call = async (method: string, params?: object): Promise<unknown> => {
     const response = await fetch(`http://127.0.0.1:${port}/wallet/v2`, {
@@ -144,7 +144,7 @@ export async function syncAccounts(setting: Setting, count: number, program?: st
   const uri = `insecure-mobilecoind://127.0.0.1:${(await freePorts(1))[0]}/`;
   const command = [
     ...(program === undefined
-      ? [...MOBILECOIN, "mobilecoind", "--network", writeNetwork(setting)]
+      ? [...MOBILECOIN, "mobilecoind", "--no-api-key", "--network", writeNetwork(setting)]
       : [program]),
     ...["--chain-id", CHAIN_ID, "--ledger-db", ledger, "--mobilecoind-db", join(directory, "accounts")],
     ...["--listen-uri", uri, "--poll-interval", "1", ...listNetworkFlags(servers)],

@@ -30,6 +30,8 @@ export async function openWalletService(
   const { startWalletService } = await import("@mobilecoin-ts/wallet-service");
   const service = await startWalletService({
     ...{ folder: walletServiceFolder(dataDir), passphrase: PASSPHRASE, scryptCostLog2: 4, network: ledger },
+    // The service listens on loopback, and its account's keys are public.
+    noApiKey: true,
     port: portOf(services.walletService),
     ...(services.checkout !== undefined && {
       checkout: {

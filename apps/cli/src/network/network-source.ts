@@ -24,8 +24,10 @@ export interface NetworkSourceOptions {
   readonly quorumSet?: string;
   /** Whether to sync a ledger from the network's archives if `txSourceUrl` is empty. */
   readonly syncLedger?: boolean;
-  /** Whether to scan verified blocks from the archives without storing them. */
+  /** Whether `txSourceUrl` supplies verified blocks, which are not stored, instead of a ledger. */
   readonly verifyBlocks?: boolean;
+  /** Whether a service without a ledger trusts Fog's records, instead of scanning verified blocks. */
+  readonly noVerifyBlocks?: boolean;
   /** Whether a ledger that this process syncs also records its blocks' times. */
   readonly recordsTimes?: boolean;
   readonly pollInterval: number;
@@ -49,10 +51,10 @@ export interface NetworkSource extends Closeable {
 }
 
 /**
- * Opens the first available block source. In order of preference, these are a ledger that the service syncs from
- * archives, a ledger that another process syncs, and Fog. Fog finds only payments to Fog accounts.
+ * Opens the block source that the options select: a ledger that the service syncs from archives, a ledger that another
+ * process syncs, or by default verified blocks. It trusts Fog only with `noVerifyBlocks`, and never as a fallback.
  *
- * @throws CliError if none of these is configured
+ * @throws CliError if the network lacks the servers or archives that the source needs
  */
 export function openNetworkSource(
   network: Network,
@@ -64,6 +66,7 @@ export function openNetworkSource(
   const { ledgerDb, txSourceUrl, syncLedger = false } = options;
   const archives = syncLedger ? archivesOf(network, txSourceUrl) : txSourceUrl;
   if (archives.length > 0) return followedLedger(network, archives, options, logger, metrics);
+  if (ledgerDb === undefined && !options.noVerifyBlocks) return openVerifiedBlocks(network, options, logger);
   if (ledgerDb === undefined && network.fogView.length === 0) {
     throw new CliError("the wallet service has no ledger to read", {
       advice:
@@ -90,10 +93,24 @@ function threadsOf({ numWorkers }: NetworkSourceOptions) {
 
 function openVerifiedBlocks(network: Network, options: NetworkSourceOptions, log: Logger): NetworkSource {
   if (network.fogLedger.length === 0) {
-    throw new CliError("--verify-blocks needs a Fog ledger server for rings, but the network lists none", {
-      advice: "use --sync-ledger instead",
-      exitCode: 2,
-    });
+    throw new CliError(
+      "a wallet service without a ledger needs a Fog ledger server for rings, but the network lists none",
+      {
+        advice:
+          "sync a ledger with --sync-ledger or --tx-source-url, or pass one that another process syncs with --ledger-db",
+        exitCode: 2,
+      },
+    );
+  }
+  if (options.txSourceUrl.length === 0 && !network.archives?.length) {
+    throw new CliError(
+      `the wallet service verifies blocks, but the network ${network.name} lists no archives`,
+      {
+        advice:
+          "pass --verify-blocks --tx-source-url URL, or add archives to the network's description; to trust Fog, whose operator can invent deposits, pass --no-verify-blocks",
+        exitCode: 2,
+      },
+    );
   }
   const archives = archivesOf(network, options.txSourceUrl);
   const sources = openBlockSources({ ...peersOf(network), archives: [], quorumSet: options.quorumSet });

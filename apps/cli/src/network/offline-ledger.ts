@@ -3,13 +3,8 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type NetworkState, SdkError } from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
 import type { Closeable } from "@mobilecoin-ts/service";
-import { DEFAULT_MINIMUM_FEE, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
-
-/** The minimum fees of MOB and eUSD on the public networks. full-service assumes the same ones while it is offline. */
-const ASSUMED_FEES: ReadonlyMap<bigint, bigint> = new Map([
-  [0n, DEFAULT_MINIMUM_FEE],
-  [1n, 2_560n],
-]);
+import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
+import { USUAL_FEES } from "@mobilecoin-ts/wallet-service/internal";
 
 /** A local ledger without a network connection. Transactions can be built from it, but not submitted. */
 export class OfflineLedger extends StoreAccess implements Closeable {
@@ -37,7 +32,7 @@ export class OfflineLedger extends StoreAccess implements Closeable {
       blockCount: storedBlockCount,
       txOutCount,
       blockVersion,
-      minimumFees: ASSUMED_FEES,
+      minimumFees: USUAL_FEES,
       areFeesAssumed: true,
     };
   }

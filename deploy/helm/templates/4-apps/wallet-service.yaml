@@ -5,7 +5,7 @@
 {{ include "mobilecoin.workload" $pod }}
       initContainers:
         {{- include "mobilecoin.container" (dict "pod" $pod "name" "check-secrets") | nindent 8 }}
-          # The service treats an empty API key as no key, which would let every client spend.
+          # The service treats an empty passphrase as no encryption, and older images start without an API key.
           command: [sh, -c, ': "${MC_API_KEY:?set it in the wallet-service Secret}" "${MC_PASSWORD:?set it in the wallet-service Secret}"']
           envFrom:
             - secretRef: { name: wallet-service }

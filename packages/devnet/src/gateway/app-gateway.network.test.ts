@@ -37,6 +37,7 @@ async function start(options: Partial<AppGatewayOptions> = {}) {
     faucet: new FaucetRequests({ pay: async (payment) => BigInt(paid.push(payment)) }, []),
     explorer: (_request, response) => response.end("the explorer"),
     metrics: { explorer: new MetricsRegistry() },
+    archives: new Map(),
     webApps: root,
     ...options,
   });

@@ -25,17 +25,19 @@ export interface AppGatewayOptions {
   readonly explorer: NodeHandler;
   /** The metrics registries, keyed by service name. Each registry is served at `/metrics/SERVICE`. */
   readonly metrics: Readonly<Record<string, MetricsRegistry>>;
+  /** The directories of the nodes' archives, by the path at which each is served. */
+  readonly archives: ReadonlyMap<string, string>;
   /** The directory of the built web apps, if they are served. */
   readonly webApps: string | undefined;
 }
 
 /**
- * Starts the gateway, which serves the network description, the faucet and the explorer to local apps and web pages.
+ * Starts the gateway, which serves the network description, the faucet, the explorer and the archives to local apps and web pages.
  *
  * @throws ServiceError `Listen`
  */
 export async function startAppGateway(options: AppGatewayOptions): Promise<AsyncDisposable> {
-  const { port, network, issueFogCredentials, faucet, explorer, metrics, webApps } = options;
+  const { port, network, issueFogCredentials, faucet, explorer, metrics, archives, webApps } = options;
   const needsCredentials = issueFogCredentials !== undefined;
   const showPage = (c: HttpContext, response?: FaucetResponse): Response => {
     c.env.outgoing.setHeader("content-security-policy", LANDING_PAGE_POLICY);
@@ -71,6 +73,7 @@ export async function startAppGateway(options: AppGatewayOptions): Promise<Async
     });
   }
   mount("api/v1", explorer);
+  for (const [path, directory] of archives) mount(path, staticFiles(directory, `/${path}/`));
   if (webApps !== undefined) {
     for (const name of ["wallet", "explorer"]) mount(name, staticFiles(join(webApps, name), `/${name}/`));
   }

@@ -4,7 +4,7 @@ import { findToken } from "@mobilecoin-ts/sdk/internal/values";
 import { fogUrisOf, readFogTrust } from "../fog/fog-access.ts";
 import { DEVNET_CHAIN_ID } from "../plan/network-file.ts";
 import { clientResponderId } from "../plan/network-plan.ts";
-import type { NetworkPlan } from "../plan/plan-types.ts";
+import type { NetworkPlan, NodePlan } from "../plan/plan-types.ts";
 import { readTokens } from "../plan/tokens-file.ts";
 import { readTrustedEnclave } from "../plan/trusted-enclave.ts";
 
@@ -23,6 +23,7 @@ export async function servedNetwork(plan: NetworkPlan, fog: FogInfo): Promise<Ne
     fogView: [String(uris.view)],
     fogLedger: [String(uris.ledger)],
     fog,
+    archives: plan.nodes.map((node) => `${services.app}/${formatArchivePath(node)}/`),
     trust: {
       ...network.trust,
       fogIngest: [readTrustedEnclave(dataDir, "fog-ingest")],
@@ -30,6 +31,11 @@ export async function servedNetwork(plan: NetworkPlan, fog: FogInfo): Promise<Ne
       fogLedger: ledger,
     },
   };
+}
+
+/** Returns the path, without outer slashes, at which the gateway serves a node's archive. */
+export function formatArchivePath({ name }: NodePlan): string {
+  return `archives/${name}`;
 }
 
 /** Returns the description of a local network without its Fog. */

@@ -5,10 +5,11 @@ import { SeenBlocks } from "../fog/seen-blocks.ts";
 import { listPublicFogUrls, portOf } from "../fog/service-urls.ts";
 import type { DevnetNodeStatus } from "../nodes/devnet-node-status.ts";
 import { markOwnCall } from "../nodes/node-faults.ts";
+import { nodeArchiveFolder } from "../plan/network-plan.ts";
 import type { NetworkPlan } from "../plan/plan-types.ts";
 import { ExplorerRoutes } from "./explorer-routes.ts";
 import { Faucet } from "./faucet.ts";
-import { servedNetwork } from "./served-network.ts";
+import { formatArchivePath, servedNetwork } from "./served-network.ts";
 import { waitForFog } from "./wait-for-fog.ts";
 
 /** A running gateway, which gives apps access to a Fog-enabled network. */
@@ -55,6 +56,7 @@ export async function startGateway(
       faucet: new FaucetRequests(faucet, listPublicFogUrls(services)),
       explorer: explorer.handle,
       metrics: { ...fog.metrics, explorer: explorer.metrics },
+      archives: new Map(plan.nodes.map((node) => [formatArchivePath(node), nodeArchiveFolder(node)])),
       webApps,
     }),
   );

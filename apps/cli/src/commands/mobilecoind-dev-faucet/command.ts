@@ -1,11 +1,11 @@
 import type { IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
-import { type Client, ConnectError, createClient } from "@connectrpc/connect";
+import { type Client, ConnectError } from "@connectrpc/connect";
 import { type AccountKey, addressOfPrintable, publicAddressToApi } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { grpcTransport, PeriodicTask, startHttpPages } from "@mobilecoin-ts/service";
-import { MobilecoindAPI, type UnspentTxOut } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
+import type { MobilecoindAPI, UnspentTxOut } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
@@ -13,6 +13,7 @@ import { required } from "../../options/service-options.ts";
 import { addGatewayOptions, type GatewayOptions } from "../../reference/gateway-options.ts";
 import { readAccount } from "../../reference/key-directory.ts";
 import { numberOptions, runServer } from "../../server/server-options.ts";
+import { normalizeApiKey } from "../../terminal/secret-text.ts";
 import { printLine } from "../../terminal/terminal.ts";
 
 /** The number of outputs per split transaction, not counting change. */
@@ -60,7 +61,10 @@ export function addDevFaucetCommand(program: Command, { terminal }: CommandConte
     .addOption(
       new IgnoredOption("--peer <uri...>", "load generation with /slam is not supported").env("MC_PEER"),
     )
+    .addHelpText("after", "\nIf mobilecoind has an API key, set MC_API_KEY to it.\n")
     .action(async (options: FaucetOptions) => {
+      const { createKeyedClient } = await import("@mobilecoin-ts/wallet-service/internal");
+      const apiKey = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
       const { listenHost: host, listenPort: port } = options;
       await runServer({
         logName: "mc_mobilecoind_dev_faucet",
@@ -69,7 +73,7 @@ export function addDevFaucetCommand(program: Command, { terminal }: CommandConte
         options,
         config: {},
         async start({ keep, logger }) {
-          const client = createClient(MobilecoindAPI, keep(grpcTransport(options.mobilecoindUri)));
+          const client = createKeyedClient(keep(grpcTransport(options.mobilecoindUri)), apiKey);
           const faucet = await Faucet.open(client, readAccount(options.keyfile), options);
           keep(
             new PeriodicTask(() => faucet.work(), {

@@ -1,6 +1,4 @@
-import { createClient } from "@connectrpc/connect";
 import { grpcTransport } from "@mobilecoin-ts/service";
-import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
 import { addGatewayOptions, type GatewayOptions } from "../../reference/gateway-options.ts";
@@ -14,10 +12,13 @@ import { printLine } from "../../terminal/terminal.ts";
  */
 export function addMobilecoindJsonCommand(program: Command, { terminal }: CommandContext): void {
   addGatewayOptions(program.command("mobilecoind-json"))
-    .description("serve a mobilecoind API as JSON (the wallet service has this built in)")
+    .description(
+      "serve a mobilecoind API as JSON, and forward each caller's X-API-KEY (the wallet service has this built in)",
+    )
     .addOption(allowedHostOption())
     .action(async (options: GatewayOptions & { readonly allowedHost: readonly string[] }) => {
       const { startMobilecoindJson } = await import("@mobilecoin-ts/wallet-service");
+      const { createKeyedClient } = await import("@mobilecoin-ts/wallet-service/internal");
       const { listenHost: host, listenPort: port, mobilecoindUri, allowedHost: allowedHosts } = options;
       await runServer({
         logName: "mc_mobilecoind_json",
@@ -26,7 +27,9 @@ export function addMobilecoindJsonCommand(program: Command, { terminal }: Comman
         options,
         config: {},
         async start({ keep, logger }) {
-          const client = createClient(MobilecoindAPI, keep(grpcTransport(mobilecoindUri)));
+          const transport = keep(grpcTransport(mobilecoindUri));
+          // The gateway has no key of its own, which would let any caller spend.
+          const client = (apiKey: string | undefined) => createKeyedClient(transport, apiKey);
           const { url } = keep(await startMobilecoindJson({ client, host, port, allowedHosts, logger }));
           printLine(terminal, `JSON gateway for ${mobilecoindUri.href} at ${url} (Ctrl-C to stop)`);
           return undefined;

@@ -7,6 +7,7 @@ import { DEFAULT_QUORUM_HELP } from "../../network/quorum-help.ts";
 import { networkOption, pinEnclavesOption, trustedNetwork } from "../../network/trusted-network.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
+import { noApiKeyOption } from "../../options/opt-out-option.ts";
 import { proxyOption } from "../../options/proxy-option.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
@@ -28,6 +29,7 @@ interface MobilecoindOptions {
   readonly pollInterval: number;
   readonly mobilecoindDb?: string;
   readonly listenUri?: ServiceUri;
+  readonly noApiKey?: boolean;
   readonly allowedHost: readonly string[];
   readonly numWorkers?: number;
   readonly offline?: boolean;
@@ -90,10 +92,14 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
       "directory for accounts and payments; any monitors left there by the reference mobilecoind are migrated",
     )
     .addOption(
-      new Option("--listen-uri <uri>", "URI to serve the API on; any client that can connect can spend funds")
+      new Option(
+        "--listen-uri <uri>",
+        "URI to serve the API on; clients send the key in MC_API_KEY as x-api-key",
+      )
         .env("MC_LISTEN_URI")
         .argParser(uriOf("mobilecoind")),
     )
+    .addOption(noApiKeyOption())
     .addOption(allowedHostOption())
     .option(
       "--num-workers <n>",
@@ -136,6 +142,7 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
 async function run(options: MobilecoindOptions, print: (line: string) => void): Promise<void> {
   const { copyOriginLedger } = await import("@mobilecoin-ts/ledger-store");
   const { startMobilecoindService } = await import("@mobilecoin-ts/wallet-service");
+  const { requireApiKey } = await import("@mobilecoin-ts/wallet-service/internal");
   const { watchArchives } = await import("../../network/archive-watcher.ts");
   const { archivesOf } = await import("../../network/block-sources.ts");
   const { openNetworkSource } = await import("../../network/network-source.ts");
@@ -143,6 +150,12 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
   const { warnIfSyncUnfinished } = await import("../../terminal/kept-blocks.ts");
   const { chainId, ledgerDb, mobilecoindDb: directory, listenUri: listen, offline = false } = options;
   validateOptionCombinations(options);
+  const keyOptions = {
+    apiKey: normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY"),
+    noApiKey: options.noApiKey,
+  };
+  // `startMobilecoindService` checks this too, but only after the ledger has been created or converted.
+  if (listen !== undefined) requireApiKey(keyOptions);
   const network = offline ? undefined : await trustedNetwork(options);
   const syncOptions = {
     ...options,
@@ -186,6 +199,7 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
             metrics,
             network: "access" in access ? access.access : access,
           },
+          ...keyOptions,
           status: () => ("access" in access && access.syncStall?.() ? "NOT_SERVING" : "SERVING"),
           ...(watching && { watcher: watching.db }),
           peers: (network?.consensus ?? []).map((peer) => new ServiceUri("consensusClient", peer)),

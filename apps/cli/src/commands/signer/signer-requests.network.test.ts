@@ -77,7 +77,14 @@ async function expectPaid(response: { result?: { transaction_log: { id: string }
 beforeAll(async () => {
   network.fund(payee, Array<bigint>(100).fill(1n));
   const dir = join(directory, "service");
-  service = await startWalletService({ folder: dir, passphrase: "p", network, port: 0, scryptCostLog2: 4 });
+  service = await startWalletService({
+    folder: dir,
+    passphrase: "p",
+    network,
+    port: 0,
+    noApiKey: true,
+    scryptCostLog2: 4,
+  });
   await signer("create", "--output", path("secrets"));
   await signer("get-account", "--account-secrets-file", path("secrets"), "--output", path("account"));
   const { view_private: view_private_key, spend_public: spend_public_key } = load("account");

@@ -6,6 +6,7 @@ import { DEFAULT_QUORUM_HELP } from "../../network/quorum-help.ts";
 import { pinEnclavesOption } from "../../network/trusted-network.ts";
 import { deviceEmulatorOption } from "../../options/device-options.ts";
 import { collectList, ignoreBlankVariables, logOption, withEnvironment } from "../../options/environment.ts";
+import { noApiKeyOption, optOutOption } from "../../options/opt-out-option.ts";
 import { proxyOption } from "../../options/proxy-option.ts";
 import { requireOptionIf } from "../../options/required-options.ts";
 import { uriOf } from "../../options/service-options.ts";
@@ -110,13 +111,17 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       "--ledger-db-bootstrap <folder>",
       "if the ledger is empty, initialize it with a copy of the ledger at this path",
     )
-    .option(
-      "--sync-ledger",
-      "sync a local ledger from the network's published archives, instead of using Fog",
-    )
+    .option("--sync-ledger", "sync a local ledger from the network's published archives")
     .option(
       "--verify-blocks",
-      "scan blocks that a quorum of nodes confirms, without storing a ledger or trusting Fog's records",
+      "scan blocks that a quorum of nodes confirms, without storing them, even with --tx-source-url (default: on without a ledger)",
+    )
+    .addOption(
+      optOutOption(
+        "--no-verify-blocks",
+        "without a ledger, trust Fog's records, so that its operator can invent deposits",
+        "MC_NO_VERIFY_BLOCKS",
+      ),
     )
     .option("--watcher-db <folder>", "record the block signatures of each archive in this directory")
     .option(
@@ -140,11 +145,8 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     )
     .addOption(pinEnclavesOption())
     .option("--poll-interval <seconds>", "time between checks for new blocks", parseSeconds, 1)
-    .option(
-      "--listen-host <host>",
-      "address to listen on; without an API key, any client that can connect can spend funds",
-      "127.0.0.1",
-    )
+    .addOption(noApiKeyOption())
+    .option("--listen-host <host>", "address to listen on", "127.0.0.1")
     .option(
       "--listen-port <port>",
       "port to listen on (0 picks a free port)",
@@ -197,8 +199,15 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     )
     .option(
       "--move-invoice-funds <token:fees...>",
-      "move the funds of invoices to where the recovery phrase finds them, within a daily fee budget in smallest units (for example, 0:80000000000)",
+      "the tokens whose invoice funds are moved to where the recovery phrase finds them, each with a daily fee budget in smallest units, such as 0:80000000000 (default: 200 minimum fees for every token, but no moves with --no-verify-blocks)",
       parseFeeBudgets,
+    )
+    .addOption(
+      optOutOption(
+        "--no-move-invoice-funds",
+        "never move invoice funds, even if a budget is set; use it while another service may have the same accounts",
+        "MC_NO_MOVE_INVOICE_FUNDS",
+      ),
     )
     .option(
       "--move-invoice-funds-after <seconds>",
@@ -214,8 +223,8 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
         "mobilecoin wallet-service --network testnet --sync-ledger",
         "mobilecoin wallet-service --network local --ledger-db devnet-data/nodes/node0/ledger",
       )}
-Without a ledger or --verify-blocks, the service trusts Fog, which finds payments only to accounts with Fog addresses.
-MC_API_KEY sets the API key that has all scopes. For restricted keys, see: mobilecoin wallet-service new-key --help
+The service needs an API key, unless you pass --ledger-only or --no-api-key. MC_API_KEY sets the key that has all scopes.
+For restricted keys, see: mobilecoin wallet-service new-key --help
 `,
     )
     .action(async (parsed: WalletServiceOptions) => {

@@ -16,6 +16,7 @@ const LEDGER_OPTIONS: ReadonlySet<string | undefined> = new Set([
   "--mobilecoind-json-port",
   "--mobilecoind-listen-uri",
   "--network",
+  "--no-api-key",
   "--no-mobilecoind",
   "--offline",
   "--peer",

@@ -30,7 +30,7 @@ async function run(...args: readonly string[]): Promise<string> {
 }
 
 test("backs up a running service, restores the backup, and changes its passphrase", async () => {
-  const options = { network: new MemoryLedger(), port: 0, scryptCostLog2: 4 };
+  const options = { network: new MemoryLedger(), port: 0, noApiKey: true, scryptCostLog2: 4 };
   const [original, copy, file] = ["original", "copy", "backup"].map((name) => join(directory, name));
   await using service = await startWalletService({ ...options, folder: original!, passphrase: "first" });
   const { id } = await service.engine.createAccount();

@@ -10,6 +10,11 @@ interface PassphraseOptions extends StoreOptions {
   readonly newPassphraseFile?: string;
 }
 
+const SECOND_SERVICE_HELP = `
+Start the restored service with --no-move-invoice-funds until the original has stopped permanently.
+Otherwise, it spends outputs that the original also uses.
+`;
+
 /** Adds the commands for backing up, restoring and re-encrypting a wallet store, and for previewing a migration. */
 export function addMaintenanceCommands(service: Command, terminal: Terminal): void {
   // The parent command defines options with the same names, so the values are parsed into the parent's options.
@@ -29,6 +34,7 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
   add("restore", "restore a backup into a directory or database that has no wallet")
     .argument("<file>", "backup file to restore")
     .addOption(createLifetimeOption())
+    .addHelpText("after", SECOND_SERVICE_HELP)
     .action(async (file: string, restore: RestoreOptions, command: Command) => {
       const { restoreWalletService } = await import("@mobilecoin-ts/wallet-service");
       const options = command.optsWithGlobals<StoreOptions>();
@@ -40,6 +46,7 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
     "mark a copied directory or a restored database as outdated, before a service starts on it",
   )
     .addOption(createLifetimeOption())
+    .addHelpText("after", SECOND_SERVICE_HELP)
     .action(async (restore: RestoreOptions, command: Command) => {
       const { markWalletServiceRestored } = await import("@mobilecoin-ts/wallet-service");
       const options = command.optsWithGlobals<StoreOptions>();

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { get } from "node:http";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -8,6 +8,7 @@ import { Writable } from "node:stream";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { newOriginBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { formatNetwork, testnet } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { startWalletService } from "@mobilecoin-ts/wallet-service";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
@@ -23,6 +24,7 @@ beforeEach(() => {
   wallet = join(directory, "wallet");
   vi.stubEnv("MC_OFFLINE", "true");
   vi.stubEnv("MC_PASSWORD", "green cup");
+  vi.stubEnv("MC_NO_API_KEY", "true");
 });
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -73,7 +75,14 @@ async function startWith(...flags: readonly string[]) {
 async function createStore(passphrase: string): Promise<void> {
   const network = new MemoryLedger();
   await (
-    await startWalletService({ folder: wallet, passphrase, network, port: 0, scryptCostLog2: 4 })
+    await startWalletService({
+      folder: wallet,
+      passphrase,
+      network,
+      port: 0,
+      noApiKey: true,
+      scryptCostLog2: 4,
+    })
   ).close();
 }
 
@@ -140,6 +149,60 @@ describe("full-service's options", () => {
         get(`${service.url}`, { headers: { host } }, (response) => resolve(response.resume().statusCode)),
       );
     expect([await statusFor("wallet.shop.example"), await statusFor("other.example")]).toEqual([200, 403]);
+  });
+});
+
+describe("defaults", () => {
+  test.for([
+    ["unset", {}],
+    ["empty", { MC_API_KEY: "", MC_NO_API_KEY: "false" }],
+  ] as const)("nothing is created if the API key is %s", async ([, variables]) => {
+    for (const [name, value] of Object.entries({ MC_NO_API_KEY: undefined, ...variables }))
+      vi.stubEnv(name, value);
+    await using service = await start("--standby");
+    expect(service).toMatchObject({
+      url: undefined,
+      output: expect.stringMatching(/MC_API_KEY.*--no-api-key/),
+    });
+    expect(readdirSync(directory)).toEqual([]);
+  });
+
+  test("--ledger-only needs no API key", async () => {
+    vi.stubEnv("MC_NO_API_KEY", undefined);
+    await using service = await startWith("--ledger-only", "--ledger-db", wallet, "--no-mobilecoind");
+    expect(await service.call("version")).toHaveProperty("result");
+  });
+
+  test("--no-api-key does not disable MC_API_KEY", async () => {
+    await createStore("green cup");
+    vi.stubEnv("MC_API_KEY", "the key");
+    await using service = await start("--no-api-key");
+    expect((await service.call("get_accounts")).error.data.code).toBe("Unauthorized");
+  });
+
+  test.for([
+    [[], /lists no archives.*--tx-source-url.*--no-verify-blocks/s],
+    [["--no-verify-blocks", "--verify-blocks"], /cannot be used with --verify-blocks/],
+    [["--no-verify-blocks", "--sync-ledger"], /cannot be used with --sync-ledger/],
+    [["--no-verify-blocks", "--tx-source-url", "blocks"], /cannot be used with --tx-source-url/],
+    [["--no-verify-blocks", "--move-invoice-funds-after", "5"], /requires --move-invoice-funds/],
+  ] as const)("a network without archives rejects %j", async ([flags, reason]) => {
+    vi.stubEnv("MC_OFFLINE", undefined);
+    vi.stubEnv("MC_VERIFY_BLOCKS", "false");
+    const file = join(directory, "network.json");
+    writeFileSync(
+      file,
+      formatNetwork({
+        ...testnet,
+        consensus: ["insecure-mc://127.0.0.1:1/"],
+        fogView: ["insecure-fog-view://127.0.0.1:1/"],
+        fogLedger: ["insecure-fog-ledger://127.0.0.1:1/"],
+        quorum: { threshold: 1, nodes: ["insecure-mc://127.0.0.1:1/"] },
+        archives: [],
+      }),
+    );
+    await using service = await start("--network", file, ...flags);
+    expect(service).toMatchObject({ url: undefined, output: expect.stringMatching(reason) });
   });
 });
 

@@ -10,7 +10,7 @@ import {
   type WalletService,
   WalletServiceError,
 } from "@mobilecoin-ts/wallet-service";
-import { startLedgerService } from "@mobilecoin-ts/wallet-service/internal";
+import { StoreCheck, startLedgerService } from "@mobilecoin-ts/wallet-service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
 import { connectEmulator } from "../../ledger-device/emulator-transport.ts";
@@ -38,6 +38,7 @@ export interface WalletServiceOptions
     DeviceOptions {
   readonly leaseSeconds: number;
   readonly ledgerOnly?: boolean;
+  readonly noApiKey?: boolean;
   readonly offline?: boolean;
   readonly validator?: string;
   readonly ledgerDbBootstrap?: string;
@@ -61,6 +62,7 @@ export interface WalletServiceOptions
   readonly outputPool?: NonNullable<EngineOptions["pool"]>;
   readonly moveInvoiceFunds?: ReadonlyMap<bigint, bigint>;
   readonly moveInvoiceFundsAfter?: number;
+  readonly noMoveInvoiceFunds?: boolean;
   readonly mobilecoind: boolean;
   readonly mobilecoindListenUri: ServiceUri;
   readonly mobilecoindJsonPort: number;
@@ -124,6 +126,16 @@ async function serve(
   const settings = await readSettings(options);
   const leaseLost = new AbortController();
   const changed = changedPassphrase(options.passphraseFile);
+  // Also try the new passphrase, because an earlier run with the same environment may already have changed it.
+  const candidates: Passphrases = changed === undefined ? passphrases : [...passphrases, changed];
+  const { noApiKey } = options;
+  // `startWalletService` checks this too, but only after the ledger has been created or converted.
+  await tryPassphrases(candidates, (passphrase) =>
+    new StoreCheck({ passphrase, apiKey: settings.apiKey, noApiKey }).requireApiKey(
+      storeLocationOf(options),
+      options.standby,
+    ),
+  );
   await runServer({
     ...SERVER,
     id: walletDb,
@@ -146,6 +158,8 @@ async function serve(
           ...served,
           folder: walletDb,
           passphrase,
+          noApiKey,
+          invoiceMoves: chooseInvoiceMoves(options),
           ...(walletDatabaseUrl && {
             database: { url: walletDatabaseUrl, leaseMs: options.leaseSeconds * 1_000, signal: stop },
           }),
@@ -154,12 +168,6 @@ async function serve(
           ...(deviceEmulator && { connectLedgerDevice: () => connectEmulator(deviceEmulator) }),
           ...(options.merge && { merging: options.merge }),
           ...(options.outputPool && { pool: options.outputPool }),
-          ...(options.moveInvoiceFunds && {
-            invoiceMoves: {
-              dailyFees: options.moveInvoiceFunds,
-              delayMs: options.moveInvoiceFundsAfter && options.moveInvoiceFundsAfter * 1_000,
-            },
-          }),
           ...(depositsWebhookUrl && { depositsWebhookUrl }),
           ...(options.checkoutPort !== undefined && {
             checkout: {
@@ -171,11 +179,10 @@ async function serve(
             },
           }),
         });
-      // Also try the new passphrase, because an earlier run with the same environment may already have changed it.
-      const { service, passphrase } = await tryPassphrases(
-        changed === undefined ? passphrases : [...passphrases, changed],
-        async (passphrase) => ({ service: keep(await start(passphrase)), passphrase }),
-      ).catch((error: unknown) => {
+      const { service, passphrase } = await tryPassphrases(candidates, async (passphrase) => ({
+        service: keep(await start(passphrase)),
+        passphrase,
+      })).catch((error: unknown) => {
         // This stops the server, which then ignores the error.
         if (error instanceof WalletServiceError && error.code === "LeaseLost") onLeaseLost(error);
         throw error;
@@ -201,6 +208,14 @@ async function serve(
     },
   });
   return leaseLost.signal.aborted ? "leaseLost" : "stopped";
+}
+
+/** Returns the settings for moving invoice funds, or undefined to leave the choice to the service. */
+function chooseInvoiceMoves(options: WalletServiceOptions): EngineOptions["invoiceMoves"] {
+  const { moveInvoiceFunds: dailyFees, moveInvoiceFundsAfter: seconds } = options;
+  if (options.noMoveInvoiceFunds || options.offline) return false;
+  if (dailyFees === undefined && seconds === undefined) return undefined;
+  return { dailyFees, delayMs: seconds && seconds * 1_000 };
 }
 
 async function readSettings(options: WalletServiceOptions): Promise<Settings> {
@@ -295,6 +310,16 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
   }).find(([, value]) => value);
   if (options.verifyBlocks && withLedger !== undefined)
     return `--verify-blocks (MC_VERIFY_BLOCKS) stores no ledger, so it cannot be used with ${withLedger[0]}`;
+  if (options.noVerifyBlocks) {
+    const [other] = withLedger ?? [];
+    const verifying = options.verifyBlocks
+      ? "--verify-blocks (MC_VERIFY_BLOCKS)"
+      : txSourceUrl[0] && "--tx-source-url (MC_TX_SOURCE_URL)";
+    if (other ?? verifying)
+      return `--no-verify-blocks (MC_NO_VERIFY_BLOCKS) finds payments through Fog, so it cannot be used with ${other ?? verifying}`;
+    if (options.moveInvoiceFundsAfter !== undefined && options.moveInvoiceFunds === undefined)
+      return "with --no-verify-blocks, --move-invoice-funds-after requires --move-invoice-funds";
+  }
   const online = Object.entries({
     "--peer (MC_PEER)": peer[0],
     "--tx-source-url (MC_TX_SOURCE_URL)": txSourceUrl[0],
@@ -304,12 +329,11 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
     "--t3-uri (T3_URI)": t3Uri,
     "--merge": options.merge,
     "--move-invoice-funds (MC_MOVE_INVOICE_FUNDS)": options.moveInvoiceFunds,
+    "--move-invoice-funds-after (MC_MOVE_INVOICE_FUNDS_AFTER)": options.moveInvoiceFundsAfter,
   }).find(([, value]) => value !== undefined);
   if (offline && online !== undefined) return `--offline (MC_OFFLINE) cannot be used with ${online[0]}`;
   if (watcherDb !== undefined && txSourceUrl.length === 0 && !options.syncLedger)
     return "--watcher-db (MC_WATCHER_DB) requires --tx-source-url or --sync-ledger";
-  if (options.moveInvoiceFundsAfter !== undefined && options.moveInvoiceFunds === undefined)
-    return "--move-invoice-funds-after requires --move-invoice-funds";
   if ((t3Uri === undefined) !== (t3ApiKey === undefined))
     return "--t3-uri and --t3-api-key must be used together";
   return undefined;
@@ -317,7 +341,7 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
 
 /**
  * Warns that the settings in a `.env` file are ignored. full-service loads that file from its working directory, so an
- * operator who migrates could otherwise start the service without its API key and not notice.
+ * operator who migrates could otherwise start the service without those settings and not notice.
  */
 export function warnAboutEnvFile({ err }: Terminal): void {
   if (statSync(".env", { throwIfNoEntry: false })?.isFile() !== true) return;

@@ -66,8 +66,11 @@ export interface EngineOptions {
    * block. By default, outputs are never split.
    */
   readonly pool?: PoolSizes;
-  /** Enables moving the funds of invoices to the change subaddress, where the recovery phrase finds them. */
-  readonly invoiceMoves?: InvoiceMoveLimits;
+  /**
+   * The limits for moving the funds of invoices to the change subaddress, where the recovery phrase finds them. Moves are
+   * on by default, except over Fog. Pass false if another service may be using the same accounts.
+   */
+  readonly invoiceMoves?: InvoiceMoveLimits | false | undefined;
   /** The base-2 logarithm of the scrypt cost for a new store. Defaults to 17. */
   readonly scryptCostLog2?: number;
   /**
@@ -127,11 +130,14 @@ export async function openEngineOn(
   const targetOutputCount = Math.max(MAX_INPUTS, ...Array.from(pool.values(), ({ outputs }) => outputs));
   const chainGuard = network instanceof LedgerConnection ? new ChainGuard(network, records) : undefined;
   const readable = "openAccount" in network ? network : sharedLedger(network, chainGuard);
-  if ("openAccount" in network) {
+  const trustsFog = "openAccount" in network;
+  if (trustsFog) {
     logger.warn(
-      "this service trusts Fog, whose operator can invent deposits and hide payments; run wallet-service with --verify-blocks, or use a local ledger",
+      "this service trusts Fog, whose operator can invent deposits and hide payments; run wallet-service without --no-verify-blocks, or use a local ledger",
     );
   }
+  // An output that Fog invented would make its whole move invalid.
+  const { invoiceMoves = !trustsFog && {} } = options;
   return OpenedEngine.open({
     store,
     connection,
@@ -151,7 +157,7 @@ export async function openEngineOn(
     hardwareWallet: new HardwareWallet(options.connectLedgerDevice, options.shutdown),
     shutdown: options.shutdown,
     clock,
-    pollInterval: options.pollInterval ?? ("openAccount" in network ? 1_000 : 200),
+    pollInterval: options.pollInterval ?? (trustsFog ? 1_000 : 200),
     // Each account's wallet keeps its own records in the same store.
     openWallet: (account) =>
       openWallet({
@@ -175,7 +181,7 @@ export async function openEngineOn(
     },
     tombstoneDistance,
     pool,
-    invoiceMoves: options.invoiceMoves,
+    invoiceMoves: invoiceMoves || undefined,
     merging: options.merging ?? new Map(),
     changePassphrase: (current, next) => changePassphrase(store, current, next),
   });

@@ -13,6 +13,7 @@ import {
   type StoredApiKey,
   storedApiKey,
 } from "./api-key.ts";
+import { type ApiKeyOptions, requireApiKey } from "./startup-key.ts";
 
 export interface NewApiKey {
   readonly key: ApiKey;
@@ -21,8 +22,8 @@ export interface NewApiKey {
 }
 
 /**
- * Returns an identity with all permissions. It represents the API key that is set at startup. If the service has no
- * keys, every caller gets such an identity.
+ * Returns an identity with all permissions. It represents the API key that is set at startup. If the service was
+ * started with `noApiKey` and has no keys, every caller gets such an identity.
  */
 const operator = (id: string): ApiKey => ({
   id,
@@ -38,6 +39,15 @@ const operator = (id: string): ApiKey => ({
 export const OPERATOR = operator("operator");
 export const ANONYMOUS = operator("anybody");
 
+function openKeyList(records: EngineRecords): StoredValue<readonly StoredApiKey[]> {
+  return new StoredValue(records, ["api-keys", "all"], list(storedApiKey));
+}
+
+/** Returns a store's API keys, including revoked ones. */
+export async function readApiKeys(records: EngineRecords): Promise<readonly StoredApiKey[]> {
+  return (await openKeyList(records).get()) ?? [];
+}
+
 /** The API keys of a service. Only their hashes are stored. */
 export class ApiKeys {
   readonly #stored: StoredValue<readonly StoredApiKey[]>;
@@ -46,19 +56,16 @@ export class ApiKeys {
   #keys: readonly StoredApiKey[] = [];
 
   private constructor(records: EngineRecords, clock: Clock, operatorKey: string | undefined) {
-    this.#stored = new StoredValue(records, ["api-keys", "all"], list(storedApiKey));
+    this.#stored = openKeyList(records);
     this.#clock = clock;
-    this.#operatorHash = operatorKey === undefined ? undefined : hashOfSecret(operatorKey);
+    this.#operatorHash = operatorKey ? hashOfSecret(operatorKey) : undefined;
   }
 
-  /**
-   * Loads the stored API keys.
-   *
-   * @param operatorKey The API key that is set at startup. As in full-service, it has all permissions.
-   */
-  static async open(records: EngineRecords, clock: Clock, operatorKey?: string): Promise<ApiKeys> {
-    const keys = new ApiKeys(records, clock, operatorKey);
-    keys.#keys = (await keys.#stored.get()) ?? [];
+  /** Loads the stored API keys. @throws WalletServiceError `ApiKeyRequired` */
+  static async open(records: EngineRecords, clock: Clock, options: ApiKeyOptions): Promise<ApiKeys> {
+    const keys = new ApiKeys(records, clock, options.apiKey);
+    keys.#keys = await readApiKeys(records);
+    requireApiKey(options, keys.#keys);
     return keys;
   }
 
@@ -67,14 +74,14 @@ export class ApiKeys {
     return this.#keys;
   }
 
-  /** Whether the service has no keys, so that callers need none. */
-  get #isOpen(): boolean {
+  /** Whether callers need no key. Keys are never deleted, so a service that has had one is never open again. */
+  get isOpen(): boolean {
     return this.#operatorHash === undefined && this.#keys.length === 0;
   }
 
   /** Returns the API key that matches a caller's secret. @throws WalletServiceError `Unauthorized` */
   identify(secret: string | undefined): ApiKey {
-    if (this.#isOpen) return ANONYMOUS;
+    if (this.isOpen) return ANONYMOUS;
     if (secret === undefined) throw new WalletServiceError("Unauthorized", "the X-API-KEY header is missing");
     if (this.#operatorHash !== undefined && isSecretOf(secret, this.#operatorHash)) return OPERATOR;
     const id = idOfSecret(secret);

@@ -73,8 +73,13 @@ describe("API keys", () => {
     await expect(call(secret, "read")).rejects.toMatchObject({ code: "Unauthorized" });
   });
 
-  test("are optional until one exists, after which one with the manage scope must remain", async () => {
-    const standalone = await Guard.open({ engine: new ScriptedEngine().engine, clock });
+  test.for([undefined, ""])("are required if the startup key is %j", async (apiKey) => {
+    const opening = Guard.open({ engine: new ScriptedEngine().engine, apiKey, clock });
+    await expect(opening).rejects.toMatchObject({ code: "ApiKeyRequired" });
+  });
+
+  test("are optional with noApiKey until one exists, after which one with the manage scope must remain", async () => {
+    const standalone = await Guard.open({ engine: new ScriptedEngine().engine, noApiKey: true, clock });
     const anybody = await standalone.identify({
       caller: { apiKey: undefined },
       method: "m",
@@ -108,7 +113,7 @@ describe("API keys", () => {
   });
 
   test("are needed to finish a call that was admitted before the first one was created", async () => {
-    guard = await Guard.open({ engine: scripted.engine, clock });
+    guard = await Guard.open({ engine: scripted.engine, noApiKey: true, clock });
     const account = await accountFor("none");
     await account.pay(order(MOB));
     await keyWith({ scopes: ["manage"] });

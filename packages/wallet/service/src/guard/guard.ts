@@ -17,14 +17,10 @@ import { CallLimits } from "./call-limits.ts";
 import { engineForKey } from "./engine-for-key.ts";
 import { OfflineSpending } from "./offline-spending.ts";
 import { PayoutGuard } from "./payout-guard.ts";
+import type { ApiKeyOptions, Caller } from "./startup-key.ts";
 
-export interface GuardOptions {
+export interface GuardOptions extends ApiKeyOptions {
   readonly engine: WalletEngine;
-  /**
-   * The API key that is set at startup. As in full-service, it has all permissions. If it is not set and no other key
-   * exists, every caller has all permissions.
-   */
-  readonly apiKey?: string | undefined;
   /** The names of the methods and routes that keys with payout rules may not call. */
   readonly unrestrictedMethods?: ReadonlySet<string>;
   /** The source of the current time, in milliseconds since the Unix epoch. */
@@ -32,11 +28,7 @@ export interface GuardOptions {
   readonly logger?: Logger;
 }
 
-/** The credentials of a request. */
-export interface Caller {
-  /** The value of the `X-API-KEY` header. It is a secret. */
-  readonly apiKey: string | undefined;
-}
+export type { Caller };
 
 export interface GuardedCall {
   readonly caller: Caller;
@@ -86,14 +78,21 @@ export class Guard implements Disposable {
     });
   }
 
+  /** Loads the keys and the audit log. @throws WalletServiceError `ApiKeyRequired` */
   static async open({
     engine,
     apiKey,
+    noApiKey,
     unrestrictedMethods = new Set(),
     clock = wallClock,
     logger = silentLogger,
   }: GuardOptions): Promise<Guard> {
-    const keys = await ApiKeys.open(engine.records, clock, apiKey);
+    const keys = await ApiKeys.open(engine.records, clock, { apiKey, noApiKey });
+    if (noApiKey && !keys.isOpen) {
+      logger.warn(
+        "--no-api-key has no effect, because the service has API keys; restart without the flag, and set MC_API_KEY if no key is valid",
+      );
+    }
     const log = await AuditLog.open(engine.audit, clock);
     const hasLimits = keys.all.some((key) => key.revokedAt === undefined && dependsOnHistory(key));
     const offlineSpending = await OfflineSpending.open({ engine, log, clock, hasLimits });

@@ -41,8 +41,9 @@ export const REQUEST_ERRORS = {
   WebhookNotFound: "The service has no webhook with this id.",
 } satisfies Record<string, string>;
 
-/** The errors from opening, restoring or migrating a store. */
+/** The errors from starting a service, and from opening, restoring or migrating a store. */
 const STORE_ERRORS = {
+  ApiKeyRequired: "The service has no valid API key, and `noApiKey` is not set. Nothing was changed.",
   InUse: "Another wallet service process is using the same directory or database.",
   WrongPassphrase: "The passphrase does not decrypt the store.",
   StoreTooNew: "The store was written by a newer version of the service. Nothing was changed.",

@@ -10,7 +10,7 @@ const POLL_INTERVAL_MS = 12_345;
 
 /** Lets a test decide when an engine polls for blocks. Pass `options` to exactly one engine. */
 export class ManualPolls {
-  readonly options: { readonly clock: Clock; readonly pollInterval: number };
+  readonly options: { readonly clock: Clock; readonly pollInterval: number; readonly invoiceMoves: false };
   readonly #queued = vi.spyOn(SyncQueue.prototype, "add");
   /** Resolves at the end of a poll, with the function that starts the next one. */
   #paused = Promise.withResolvers<() => void>();
@@ -20,7 +20,8 @@ export class ManualPolls {
       ms === POLL_INTERVAL_MS
         ? abortable(new Promise<void>((resume) => this.#paused.resolve(resume)), signal)
         : systemClock.sleep(ms, signal);
-    this.options = { clock: { now, sleep }, pollInterval: POLL_INTERVAL_MS };
+    // Moves would poll at the same interval.
+    this.options = { clock: { now, sleep }, pollInterval: POLL_INTERVAL_MS, invoiceMoves: false };
     onTestFinished(() => this.#queued.mockRestore());
   }
 

@@ -131,7 +131,7 @@ test("the checkout port serves no API, and no invoice of a removed account", asy
 test("a URL with a repeated scheme is rejected, and trailing slashes are removed", async () => {
   await using shop = await TestShop.open();
   const serve = (urls: { publicUrl?: string; walletUrl?: string }) =>
-    serveEngine(shop.engine, { port: 0, checkout: { port: 0, ...urls } });
+    serveEngine(shop.engine, { port: 0, noApiKey: true, checkout: { port: 0, ...urls } });
   for (const prefix of ["https://https://", "https://HTTP://", "https://https//", "https:///"]) {
     const url = `${prefix}shop.invalid`;
     await expect(serve({ publicUrl: url })).rejects.toThrow("(--checkout-url): must have one scheme");

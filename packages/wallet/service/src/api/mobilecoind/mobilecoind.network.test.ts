@@ -85,7 +85,9 @@ beforeAll(async () => {
   mobilecoind = new Mobilecoind({ engine, chainId: "local", peers: [node.uri, silent.uri] });
   const listen = { host: "127.0.0.1", port: 0, kind: "mobilecoind" } as const;
   const metrics = new MetricsRegistry({ program: "mobilecoind" });
-  const server = closing.use(await startMobilecoind({ mobilecoind, listen, metrics, logger: silentLogger }));
+  const server = closing.use(
+    await startMobilecoind({ mobilecoind, listen, metrics, logger: silentLogger, noApiKey: true }),
+  );
   admin = createClient(AdminAPI, closing.use(grpcTransport(server.uri)));
   client = createClient(MobilecoindAPI, closing.use(grpcTransport(server.uri)));
   shopId = await addMonitor(shop);

@@ -22,7 +22,7 @@ let keyed: number;
 beforeAll(async () => {
   const start = async (key: { apiKey?: string }) => {
     const engine = closing.use(await testEngine({ network: ledgerOfStrangers(1) }));
-    const guard = closing.use(await Guard.open({ engine, ...key }));
+    const guard = closing.use(await Guard.open({ engine, noApiKey: true, ...key }));
     const server = await startMobilecoind({
       mobilecoind: new Mobilecoind({
         engine,
@@ -127,3 +127,17 @@ test.each(["", "/gw"])(
     expect([response.status, await response.text()]).toEqual([400, expect.stringContaining("dryRun")]);
   },
 );
+
+test("the server needs either a guard or a choice about its API key", async () => {
+  await using engine = await testEngine({ network: ledgerOfStrangers(1) });
+  const options = {
+    mobilecoind: new Mobilecoind({ engine, chainId: "local" }),
+    listen: { host: "127.0.0.1", port: 0 },
+  };
+  await expect(startMobilecoind(options)).rejects.toMatchObject({ code: "ApiKeyRequired" });
+  using guard = await Guard.open({ engine, noApiKey: true });
+  for (const keys of [{ apiKey: "ignored" }, { noApiKey: true }])
+    await expect(startMobilecoind({ ...options, guard, ...keys })).rejects.toMatchObject({
+      code: "InvalidArgument",
+    });
+});

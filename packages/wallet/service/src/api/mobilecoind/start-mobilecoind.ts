@@ -19,20 +19,25 @@ export interface MobilecoindServerOptions
 }
 
 /**
- * Serves mobilecoind's API over gRPC. The admin API is also served if `metrics` and `logger` are set. Without a guard,
- * the server requires no credentials and reveals private keys, so listen only on an address that no one but the owner
- * can reach. Requests from web pages are rejected unless their origin is allowed. Closing the server leaves the engine
- * open.
+ * Serves mobilecoind's API over gRPC. The admin API is also served if `metrics` and `logger` are set. The API reveals
+ * private keys, so it needs `guard`, `apiKey` or `noApiKey`. Requests from web pages are rejected unless their origin is
+ * allowed. Closing the server leaves the engine open.
  *
- * @throws ServiceError `Listen`, `TlsFiles`, `AccessPolicy`
+ * @throws WalletServiceError `ApiKeyRequired`, `InvalidArgument`; ServiceError `Listen`, `TlsFiles`, `AccessPolicy`
  */
 export async function startMobilecoind(options: MobilecoindServerOptions): Promise<RunningServer> {
-  const { mobilecoind, guard, allowedHosts = [], allowedOrigins = [], ...server } = options;
+  const { mobilecoind, guard, apiKey, noApiKey, allowedHosts = [], allowedOrigins = [], ...server } = options;
   const { listen, metrics, logger, cors } = server;
   const origins = [allowedOrigins, cors?.origins ?? []].flat();
   return startServer({
     ...server,
-    admit: admitCalls({ guard, allowedHosts: [listen.host, ...allowedHosts], allowedOrigins: origins }),
+    admit: admitCalls({
+      guard,
+      apiKey,
+      noApiKey,
+      allowedHosts: [listen.host, ...allowedHosts],
+      allowedOrigins: origins,
+    }),
     cors: { origins: origins.includes("*") ? "*" : origins },
     interceptors: [...(metrics === undefined ? [] : [serviceMetrics(metrics)]), ...mobilecoind.interceptors],
     routes(router) {

@@ -11,6 +11,7 @@ import type { WalletEngine } from "../../model/engine.ts";
 import { isInvoiceIndex } from "../../model/records/invoice-record.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
 import type { OwnTxo } from "../../model/records/own-txo.ts";
+import { USUAL_FEES } from "../../model/usual-fees.ts";
 import { isInvisibleToFog } from "./admission.ts";
 import { sumDailyFees } from "./auto-merging.ts";
 import type { ManagedAccount } from "./managed-account.ts";
@@ -18,12 +19,18 @@ import { isPayingItself, type OutputPool } from "./output-pool.ts";
 
 const DEFAULT_DELAY_MS = 600_000;
 
+/** The default budget for 24 hours, in minimum fees. The default delay allows 144 moves that are not full. */
+const DEFAULT_DAILY_MOVES = 200n;
+
 /** The longest pause after attempts that sent nothing. Each one can sync the account and leave a failed log. */
 const MAX_RETRY_MS = 300_000;
 
 export interface InvoiceMoveLimits {
-  /** The most that an account may spend on moves in 24 hours, in smallest units by token id. Other tokens are not moved. */
-  readonly dailyFees: ReadonlyMap<bigint, bigint>;
+  /**
+   * The most that an account may spend on moves in 24 hours, in smallest units by token id. Other tokens are not moved.
+   * By default, every token has 200 minimum fees, and moves pause while its fee is above that of the public networks.
+   */
+  readonly dailyFees?: ReadonlyMap<bigint, bigint> | undefined;
   /** The time for which a payment waits for a full batch, in milliseconds. Defaults to 10 minutes. */
   readonly delayMs?: number | undefined;
 }
@@ -60,8 +67,10 @@ export class InvoiceMoves {
       if (!engine.syncStatus.isServing) continue;
       this.#noteHeight(engine.heights.network);
       for (const account of accounts.values()) {
-        if (account.opened.txos.onInvoices.size === 0) continue;
-        for (const [tokenId, budget] of dailyFees) void this.#moveIfDue(account, tokenId, budget, signal);
+        const { txos } = account.opened;
+        if (txos.onInvoices.size === 0) continue;
+        for (const tokenId of (dailyFees ?? txos.invoiceFunds).keys())
+          void this.#moveIfDue(account, tokenId, signal);
       }
     }
   }
@@ -77,7 +86,7 @@ export class InvoiceMoves {
   }
 
   /** Retries a move until it is sent or no longer due. It never throws. */
-  async #moveIfDue(account: ManagedAccount, tokenId: bigint, budget: bigint, signal: AbortSignal) {
+  async #moveIfDue(account: ManagedAccount, tokenId: bigint, signal: AbortSignal) {
     const { clock, logger, pollInterval } = this.#options;
     const name = `${account.id} ${tokenId}`;
     if (this.#busy.has(name)) return;
@@ -85,7 +94,7 @@ export class InvoiceMoves {
     for (let retries = 0; !signal.aborted && this.#isDue(account, tokenId); retries++) {
       const { opened } = account;
       try {
-        if (await this.#move(account, tokenId, budget, signal)) break;
+        if (await this.#move(account, tokenId, signal)) break;
       } catch (error) {
         // A payment that takes an input moves that input itself.
         const isOvertaken =
@@ -125,24 +134,23 @@ export class InvoiceMoves {
   }
 
   /** Sends one move, and returns whether it did. Throws the same errors as `OpenWallet.pay`. */
-  async #move(account: ManagedAccount, tokenId: bigint, budget: bigint, signal: AbortSignal) {
+  async #move(account: ManagedAccount, tokenId: bigint, signal: AbortSignal) {
     const { listMerges, logger, readConditions } = this.#options;
     const { wallet, payments } = account.opened;
     await payments.flush();
     // The logs may lack an earlier move.
     if ([...payments.unindexedKeys].some(isMoveId)) return false;
-    const remaining = budget - (await sumDailyFees(listMerges(account.id), tokenId, "moves"));
-    if (readConditions(tokenId).fee > remaining) {
-      logger.warn(
-        { accountId: account.id, tokenId },
-        "invoice funds are not being moved, because the daily fee budget is used up",
-      );
+    const spent = await sumDailyFees(listMerges(account.id), tokenId, "moves");
+    const obstacle = this.#findObstacle(tokenId, readConditions(tokenId).fee, spent);
+    if (obstacle !== undefined) {
+      logger.warn({ accountId: account.id, tokenId }, obstacle);
       return false;
     }
     const payment = await wallet.moveOutputs(
       tokenId,
       (unused, conditions) => {
-        if (conditions.fee > remaining || !this.#mayMove(account)) return [];
+        if (this.#findObstacle(tokenId, conditions.fee, spent) !== undefined || !this.#mayMove(account))
+          return [];
         return this.#plan(
           unused.filter(({ subaddressIndex }) => isInvoiceIndex(subaddressIndex)),
           conditions,
@@ -151,6 +159,17 @@ export class InvoiceMoves {
       { signal },
     );
     return payment !== undefined;
+  }
+
+  /** Returns the warning to log if a move must not pay this fee, after `spent` in the last 24 hours. */
+  #findObstacle(tokenId: bigint, fee: bigint, spent: bigint): string | undefined {
+    const budget = this.#options.dailyFees?.get(tokenId);
+    // The default budget grows with the fee, so only the operator can accept a higher one.
+    if (budget === undefined && fee > (USUAL_FEES.get(tokenId) ?? fee))
+      return "invoice funds are not being moved, because the network's fee is unusually high; to accept it, set a budget with --move-invoice-funds";
+    if (spent + fee > (budget ?? DEFAULT_DAILY_MOVES * fee))
+      return "invoice funds are not being moved, because the daily fee budget is used up";
+    return undefined;
   }
 
   #plan<Output extends OwnTxo>(txos: readonly Output[], conditions: Conditions): readonly Output[] {

@@ -96,7 +96,7 @@ test("a wallet rejects the ledger of a fork, but syncs while no node responds", 
 
 test("the service does not scan the ledger of another chain, and its health check names the mismatch", async () => {
   await using engine = await start(connect(rehearsal, { chain: other }));
-  await using served = await serveEngine(engine, { port: 0, syncStall: () => undefined });
+  await using served = await serveEngine(engine, { port: 0, noApiKey: true, syncStall: () => undefined });
   expect(await (await fetch(`${served.url}/health`)).json()).toEqual({
     cause: "ledgerMismatch",
     reason: expect.stringMatching(/block 1 is \w+ in the ledger, but \w+ at node.test:443/),

@@ -82,7 +82,13 @@ test("a backup opens only with its passphrase, and a damaged one is rejected", a
 });
 
 test("a standby waits, then resumes the pending payment", async () => {
-  const options = { folder: join(parent, "folder"), passphrase: "correct horse", network, port: 0 };
+  const options = {
+    folder: join(parent, "folder"),
+    passphrase: "correct horse",
+    network,
+    port: 0,
+    noApiKey: true,
+  };
   const active = await startWalletService({ ...options, scryptCostLog2: 4 });
   const account = await active.engine.importAccount({ accountKey: exchange });
   await inStep(active.engine, network);

@@ -137,7 +137,8 @@ export async function changeWalletServicePassphrase(
   await database.use("write", (session) => session.query(PUT_RECORD, [KEYRING_NAME, keyring]));
 }
 
-async function useStore(directory: string, use: (store: Store) => Promise<unknown>): Promise<void> {
+/** Passes a directory's records to `use`, without migrating or locking them. */
+export async function useStore(directory: string, use: (store: Store) => Promise<unknown>): Promise<void> {
   using connection = await openIfMigrated(directory);
   const store = connection ? new RecordStore(connection) : lmdbStore(storeDirectoryOf(directory));
   await use(store).finally(() => store.close());

@@ -1,5 +1,4 @@
 import { access, constants, mkdir } from "node:fs/promises";
-import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import type { ServiceServerOptions } from "../../api/shared/service-server.ts";
 import { WalletServiceError } from "../../model/error.ts";
@@ -7,9 +6,10 @@ import { acquireLease } from "../../storage/database/acquire-lease.ts";
 import { LastWrite } from "../../storage/database/last-write.ts";
 import type { Lease } from "../../storage/database/lease.ts";
 import { WalletDatabase } from "../../storage/database/wallet-database.ts";
-import { KEYRING_NAME, unlockKeyring } from "../../storage/keyring.ts";
+import { KEYRING_NAME } from "../../storage/keyring.ts";
 import { hasStore } from "../../storage/service-directory.ts";
 import { type StandbyState, startStandbyServer } from "./standby-server.ts";
+import type { StoreCheck } from "./store-check.ts";
 
 /** A PostgreSQL database that holds a service's store. */
 export interface DatabaseOptions {
@@ -24,7 +24,7 @@ export interface DatabaseOptions {
 interface ClaimOptions extends ServiceServerOptions {
   readonly database: DatabaseOptions;
   readonly folder: string;
-  readonly passphrase: string;
+  readonly storeCheck: StoreCheck;
   readonly standby?: { readonly signal?: AbortSignal };
   readonly metrics: MetricsRegistry;
   readonly logger: Logger;
@@ -39,7 +39,7 @@ export interface ClaimedDatabase extends AsyncDisposable {
 /**
  * Takes the lease on a database, and serves the monitoring routes in the meantime.
  *
- * @throws WalletServiceError `InUse`, `WrongPassphrase`, `FolderTaken`, `StoreTooNew`; PostgresError; ServiceError
+ * @throws WalletServiceError `ApiKeyRequired`, `InUse`, `WrongPassphrase`, `FolderTaken`, `StoreTooNew`; PostgresError; ServiceError
  */
 export async function claimDatabase(options: ClaimOptions): Promise<ClaimedDatabase> {
   const { metrics, logger, standby } = options;
@@ -83,7 +83,7 @@ export async function claimDatabase(options: ClaimOptions): Promise<ClaimedDatab
       durationMs: options.database.leaseMs,
       isStandby: standby !== undefined,
       signal: standby?.signal ?? options.database.signal,
-      check: walletCheck(database, options),
+      check: () => checkWallet(database, options),
       onWaiting(obstacle) {
         if (obstacle === state) return;
         state = obstacle;
@@ -111,22 +111,13 @@ export async function claimDatabase(options: ClaimOptions): Promise<ClaimedDatab
   };
 }
 
-/**
- * Returns a check that this service could open the database's wallet. A standby runs it while waiting, so that a wrong
- * or outdated passphrase is not first noticed during a failover.
- */
-function walletCheck(database: WalletDatabase, { folder, passphrase }: ClaimOptions): () => Promise<void> {
-  let checked: Uint8Array | undefined;
-  return async () => {
-    const keyring = await database.get(KEYRING_NAME);
-    if (keyring === undefined && hasStore(folder)) {
-      throw new WalletServiceError(
-        "FolderTaken",
-        `${database.description} is empty, but ${folder} contains a wallet: to move that wallet, back it up and restore the backup into the database; to create a new wallet, choose another directory`,
-      );
-    }
-    if (keyring === undefined || (checked !== undefined && equalBytes(keyring, checked))) return;
-    await unlockKeyring(keyring, passphrase);
-    checked = keyring;
-  };
+/** Checks that this service could open the database's wallet. A standby repeats this while it waits. */
+async function checkWallet(database: WalletDatabase, { folder, storeCheck }: ClaimOptions): Promise<void> {
+  if (hasStore(folder) && (await database.get(KEYRING_NAME)) === undefined) {
+    throw new WalletServiceError(
+      "FolderTaken",
+      `${database.description} is empty, but ${folder} contains a wallet: to move that wallet, back it up and restore the backup into the database; to create a new wallet, choose another directory`,
+    );
+  }
+  await storeCheck.run(database);
 }

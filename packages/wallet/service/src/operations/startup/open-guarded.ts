@@ -14,6 +14,7 @@ import { Webhooks } from "../../api/rest/webhooks/webhooks.ts";
 import type { Pages } from "../../api/shared/service-server.ts";
 import { Invoices } from "../../engine/invoices/invoices.ts";
 import { Guard } from "../../guard/guard.ts";
+import type { ApiKeyOptions } from "../../guard/startup-key.ts";
 import type { WalletEngine } from "../../model/engine.ts";
 
 const unrestrictedMethods = new Set(
@@ -22,13 +23,8 @@ const unrestrictedMethods = new Set(
     .map((declared) => ("name" in declared ? declared.name : declared.method.name)),
 );
 
-export interface GuardedOptions {
+export interface GuardedOptions extends ApiKeyOptions {
   readonly engine: WalletEngine;
-  /**
-   * The API key that is configured at startup. As in full-service, it has all permissions. If it is not set and no
-   * other key exists, every caller has all permissions.
-   */
-  readonly apiKey?: string;
   /**
    * The URL of full-service's deposits webhook, which receives `{"accounts":["…"]}` whenever accounts receive funds.
    */
@@ -51,18 +47,20 @@ export interface Guarded extends AsyncDisposable {
 }
 
 /**
- * Opens the guard, feeds and webhooks of an engine. @throws WalletServiceError `InvalidArgument` if
- * `depositsWebhookUrl` is invalid.
+ * Opens the guard, feeds and webhooks of an engine.
+ *
+ * @throws WalletServiceError `ApiKeyRequired`, or `InvalidArgument` if `depositsWebhookUrl` is invalid.
  */
 export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
   const {
     engine,
     apiKey,
+    noApiKey,
     depositsWebhookUrl: accountsUrl,
     clock = wallClock,
     logger = silentLogger,
   } = options;
-  const guard = await Guard.open({ engine, apiKey, unrestrictedMethods, clock, logger });
+  const guard = await Guard.open({ engine, apiKey, noApiKey, unrestrictedMethods, clock, logger });
   const invoices = options.invoices ?? new Invoices(engine, clock);
   const sources = {
     deposits: depositSource(engine),

@@ -33,7 +33,7 @@ afterEach(() => closing.disposeAsync());
 
 async function serve(options: ServeOptions = {}) {
   const served = closing.use(
-    await serveEngine(engine, { port: 0, mobilecoindJson: { port: 0 }, ...options }),
+    await serveEngine(engine, { port: 0, noApiKey: true, mobilecoindJson: { port: 0 }, ...options }),
   );
   return { url: served.url, gateway: served.mobilecoindJsonUrl };
 }
@@ -81,7 +81,7 @@ describe("a public host name", () => {
   ])(
     "is checked behind an admit-only guard and a gateway without a guard: key %s",
     async (apiKey, status) => {
-      const guarded = closing.use(await openGuarded({ engine, ...(apiKey && { apiKey }) }));
+      const guarded = closing.use(await openGuarded({ engine, noApiKey: true, ...(apiKey && { apiKey }) }));
       const { url } = closing.use(
         await startJsonRpc({ ...guarded, guard: { admit: (call) => guarded.guard.admit(call) }, port: 0 }),
       );
@@ -97,7 +97,7 @@ describe("a public host name", () => {
 });
 
 test("every authenticated route has exactly one declaration", async () => {
-  const { pages } = closing.use(await openGuarded({ engine }));
+  const { pages } = closing.use(await openGuarded({ engine, noApiKey: true }));
   expect(Object.keys(pages)).toEqual(NAMES);
 });
 

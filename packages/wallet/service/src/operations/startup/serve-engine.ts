@@ -11,10 +11,10 @@ import type { WalletEngine } from "../../model/engine.ts";
 import { observeEngine } from "./engine-metrics.ts";
 import { type GuardedOptions, openGuarded } from "./open-guarded.ts";
 import { type MobilecoindApiOptions, serveMobilecoind } from "./serve-mobilecoind.ts";
-import { type HealthProblem, statusPages } from "./status-routes.ts";
+import { type HealthProblem, type StatusSources, statusPages } from "./status-routes.ts";
 
 export interface ServeOptions
-  extends Pick<GuardedOptions, "apiKey" | "depositsWebhookUrl">,
+  extends Pick<GuardedOptions, "apiKey" | "noApiKey" | "depositsWebhookUrl">,
     MobilecoindApiOptions,
     ServiceServerOptions {
   /** The settings for the checkout pages of invoices, which need no API key. Default: not served. */
@@ -39,11 +39,11 @@ export interface ServedEngine extends AsyncDisposable {
 /**
  * Serves an open engine through all APIs, with their guard, feeds, webhooks and metrics.
  *
- * @throws ServiceError `Listen`, `AccessPolicy`
+ * @throws WalletServiceError `ApiKeyRequired`; ServiceError `Listen`, `AccessPolicy`
  */
 export async function serveEngine(
   engine: WalletEngine,
-  options: ServeOptions & Pick<GuardedOptions, "clock">,
+  options: ServeOptions & Pick<GuardedOptions, "clock"> & StatusSources,
 ): Promise<ServedEngine> {
   const { facts = {}, host, port, allowedOrigins, allowedHosts } = options;
   const { metrics = new MetricsRegistry(), logger = silentLogger } = options;
@@ -70,7 +70,7 @@ export async function serveEngine(
   const guarded = parts.use(await openGuarded({ ...options, engine, logger, invoices }));
   const { guard, upgrades } = guarded;
   const shared = { guard, logger, ...known({ allowedOrigins, allowedHosts }) };
-  const pages = { ...guarded.pages, ...statusPages(engine, metrics, logger, options.syncStall) };
+  const pages = { ...guarded.pages, ...statusPages(engine, metrics, logger, options) };
   const { url } = keep(
     await startJsonRpc({ ...shared, ...known({ host, port }), network: facts, metrics, pages, upgrades }),
   );

@@ -33,6 +33,7 @@ async function start(name: string, options: Partial<WalletServiceOptions>) {
     scryptCostLog2: 4,
     network,
     port: 0,
+    noApiKey: true,
     logger: createLogger({ name, level: "warn", destination }),
     optionalApis: OPTIONAL,
     ...options,

@@ -7,10 +7,9 @@ import { describeExcluded } from "../../api/shared/ledger-only.ts";
 import type { ServiceServerOptions } from "../../api/shared/service-server.ts";
 import { LedgerTracker, type LedgerTrackerOptions } from "../../engine/ledger/ledger-tracker.ts";
 import { restrictToLedger } from "../../engine/ledger/restrict-to-ledger.ts";
-import { hashOfSecret, isSecretOf } from "../../guard/api-key.ts";
-import type { Caller, Guard } from "../../guard/guard.ts";
+import type { Guard } from "../../guard/guard.ts";
+import { createKeyCheck } from "../../guard/startup-key.ts";
 import type { WalletEngine } from "../../model/engine.ts";
-import { WalletServiceError } from "../../model/error.ts";
 import { observeChain } from "./engine-metrics.ts";
 import type { ServedEngine, ServeOptions } from "./serve-engine.ts";
 import { serveMobilecoind } from "./serve-mobilecoind.ts";
@@ -48,7 +47,7 @@ export async function startLedgerService(options: LedgerServiceOptions): Promise
       logger,
       metrics,
       network: facts,
-      pages: statusPages(tracker, metrics, logger, options.syncStall),
+      pages: statusPages(tracker, metrics, logger, options),
       otherwise: routeListener((c) => sendJson(c, excluded.status, excluded.body), logger),
     }),
   );
@@ -65,15 +64,9 @@ export async function startLedgerService(options: LedgerServiceOptions): Promise
 /** Returns a guard that knows only the API key that is set at startup, because other keys need a store. */
 function createGuard(
   engine: WalletEngine,
-  expected: string | undefined,
+  apiKey: string | undefined,
 ): Pick<Guard, "admit" | "authenticate"> {
-  const hash = expected === undefined ? undefined : hashOfSecret(expected);
-  const authenticate = ({ apiKey }: Caller): void => {
-    if (hash === undefined) return;
-    if (apiKey === undefined) throw new WalletServiceError("Unauthorized", "the X-API-KEY header is missing");
-    if (!isSecretOf(apiKey, hash))
-      throw new WalletServiceError("Unauthorized", "the key in X-API-KEY is unknown");
-  };
+  const authenticate = createKeyCheck(apiKey);
   return {
     authenticate,
     async admit({ caller }) {

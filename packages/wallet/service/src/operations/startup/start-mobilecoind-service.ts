@@ -8,6 +8,7 @@ import { Mobilecoind, type MobilecoindOptions } from "../../api/mobilecoind/mobi
 import { type MobilecoindServerOptions, startMobilecoind } from "../../api/mobilecoind/start-mobilecoind.ts";
 import { startT3Reports, type T3ReportOptions } from "../../api/mobilecoind/t3/t3-reports.ts";
 import type { EngineOptions } from "../../engine/open-engine.ts";
+import { requireApiKey } from "../../guard/startup-key.ts";
 import { WalletServiceError } from "../../model/error.ts";
 import { lockDirectory } from "../../storage/service-directory.ts";
 import { takeOver } from "../migration/migrate.ts";
@@ -24,7 +25,7 @@ const MIGRATED_MARKER = "taken-over";
 export interface MobilecoindServiceOptions
   extends Pick<EngineOptions, "network" | "watcher" | "scryptCostLog2">,
     Pick<MobilecoindOptions, "chainId" | "peers">,
-    Pick<MobilecoindServerOptions, "allowedHosts" | "allowedOrigins" | "status"> {
+    Pick<MobilecoindServerOptions, "allowedHosts" | "allowedOrigins" | "apiKey" | "noApiKey" | "status"> {
   /**
    * The `--mobilecoind-db` directory. If it holds a database of the reference's mobilecoind, its monitors are migrated
    * once.
@@ -48,12 +49,14 @@ export interface MobilecoindService extends AsyncDisposable {
  * Starts a service that serves only mobilecoind's API. As in the reference mobilecoind, a database without a password
  * opens immediately, and a password-protected database opens once a client supplies the password.
  *
- * @throws WalletServiceError `InUse`, and any error from `openEngine`; ServiceError `Listen`, `AccessPolicy`
+ * @throws WalletServiceError `ApiKeyRequired` before anything is changed, `InUse`, and any error from `openEngine`;
+ * ServiceError `Listen`, `AccessPolicy`
  */
 export async function startMobilecoindService(
   options: MobilecoindServiceOptions,
 ): Promise<MobilecoindService> {
   const { folder, listen, allowedHosts, allowedOrigins, t3, metrics, logger = silentLogger } = options;
+  requireApiKey(options);
   await using parts = new AsyncDisposableStack();
   parts.adopt(lockDirectory(folder), (taken) => taken.close());
   // The engine may open after startup, and must close after the server.
@@ -79,6 +82,8 @@ export async function startMobilecoindService(
   const server = parts.use(
     await startMobilecoind({
       ...{ mobilecoind, listen, allowedHosts, allowedOrigins, logger },
+      apiKey: options.apiKey,
+      noApiKey: options.noApiKey,
       ...(metrics === undefined ? {} : { metrics }),
       ...(options.status && { status: options.status }),
     }),

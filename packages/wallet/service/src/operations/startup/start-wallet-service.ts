@@ -12,6 +12,7 @@ import type { ForeignWallet } from "../migration/source-wallet.ts";
 import { claimDatabase, type DatabaseOptions } from "./claim-database.ts";
 import { openDirectory } from "./open-directory.ts";
 import { type ServedEngine, type ServeOptions, serveEngine } from "./serve-engine.ts";
+import { StoreCheck } from "./store-check.ts";
 import { warmUpProofs } from "./warm-up.ts";
 
 export interface WalletServiceOptions
@@ -70,18 +71,25 @@ export interface WalletService extends AsyncDisposable {
 /**
  * Starts the whole wallet service: its engine, all its APIs with their guard, feeds, webhooks and metrics.
  *
- * @throws WalletServiceError `InUse` if another process holds the directory or database, `LeaseLost`, and any error
- * from `openEngine`; ServiceError `Listen`, `AccessPolicy`; PostgresError
+ * @throws WalletServiceError `ApiKeyRequired` before anything is changed, unless `apiKey` or `noApiKey` is set or the
+ * store has a valid key; `InUse` if another process holds the directory or database; `LeaseLost`, and any error from
+ * `openEngine`; ServiceError `Listen`, `AccessPolicy`; PostgresError
  */
 export async function startWalletService(options: WalletServiceOptions): Promise<WalletService> {
   const { folder, database, standby, metrics = new MetricsRegistry(), logger = silentLogger } = options;
+  const storeCheck = new StoreCheck(options);
+  await storeCheck.requireApiKey(database ? { databaseUrl: database.url } : folder, standby !== undefined);
+
   warmUpProofs();
   await using parts = new AsyncDisposableStack();
-  const claimed = database && parts.use(await claimDatabase({ ...options, database, metrics, logger }));
+  const claimed =
+    database && parts.use(await claimDatabase({ ...options, database, storeCheck, metrics, logger }));
   if (claimed === undefined) {
     parts.adopt(standby ? await waitForFolder(folder, standby) : lockDirectory(folder), (lock) =>
       lock.close(),
     );
+    // The previous holder may have revoked the keys.
+    await storeCheck.requireApiKey(folder);
   }
   const leaseLost = claimed?.lease.lost ?? new AbortController().signal;
   let served: ServedEngine | undefined;
@@ -101,7 +109,10 @@ export async function startWalletService(options: WalletServiceOptions): Promise
     } else engine = await openDirectory(folder, engineOptions, parts);
     if (options.takesOver !== undefined) await takeOver(engine, options.takesOver, { logger });
     const port = await claimed?.freePort();
-    served = parts.use(await serveEngine(engine, { ...options, metrics, ...known({ port }) }));
+    const findLeaseProblem = () => claimed?.lease.findProblem();
+    served = parts.use(
+      await serveEngine(engine, { ...options, metrics, findLeaseProblem, ...known({ port }) }),
+    );
     leaseLost.throwIfAborted();
   } catch (error) {
     throw leaseLost.aborted ? leaseLost.reason : error;

@@ -27,7 +27,9 @@ test.each([
   "a service that cannot follow the ledger is alive but unhealthy (%s)",
   async (state, stall, cause) => {
     const engine = { syncStatus: { ...syncStatus, state } };
-    const pages = statusPages(engine, new MetricsRegistry(), silentLogger, stall && (() => stall));
+    const pages = statusPages(engine, new MetricsRegistry(), silentLogger, {
+      syncStall: stall && (() => stall),
+    });
     await using server = await startJsonRpc({ guard, pages, port: 0 });
     const health = await fetch(`${server.url}/health`);
     expect([health.status, await health.json()]).toMatchObject([503, { cause, ...stall }]);
@@ -43,7 +45,7 @@ test.each([
 ] as const)("only a new block stalls the whole service: %s", async (_, blockIndex, stalledScans, cause) => {
   const engine = { syncStatus: { ...syncStatus, scannedBlockCount: 2n, stalledScans } };
   const stall = { cause: "archivesUnreadable", reason: "", blockIndex };
-  const pages = statusPages(engine, new MetricsRegistry(), silentLogger, () => stall);
+  const pages = statusPages(engine, new MetricsRegistry(), silentLogger, { syncStall: () => stall });
   await using server = await startJsonRpc({ guard, pages, port: 0 });
   const health = await fetch(`${server.url}/health`);
   expect(health.ok ? "" : await health.json()).toEqual(cause && { cause, reason: "" });

@@ -27,32 +27,42 @@ function describeProblem(status: SyncStatus, failure: HealthProblem | undefined)
   return scan === undefined ? stall : { cause: "scanStalled", reason: scan.reason };
 }
 
-/**
- * Returns the routes for monitoring, which need no API key.
- *
- * @param syncStall The health of the ledger sync, if the service runs one. It names the cause, so it replaces the
- * engine's own view.
- */
+export interface StatusSources {
+  /** The health of the ledger sync, if the service runs one. It names the cause, so it replaces the engine's own view. */
+  readonly syncStall?: (() => HealthProblem | undefined) | undefined;
+  /**
+   * Returns the reason why the lease on the database is not being renewed. The engine's status omits it, because calls
+   * wait through a short outage instead of failing.
+   */
+  readonly findLeaseProblem?: (() => string | undefined) | undefined;
+}
+
+/** Returns the routes for monitoring, which need no API key. */
 export function statusPages(
   engine: Pick<WalletEngine, "syncStatus">,
   metrics: MetricsRegistry,
   logger: Logger,
-  syncStall?: () => HealthProblem | undefined,
+  { syncStall, findLeaseProblem }: StatusSources = {},
 ): Pages {
+  const readStatus = (): SyncStatus => {
+    const storeProblem = findLeaseProblem?.();
+    if (storeProblem === undefined) return engine.syncStatus;
+    return { ...engine.syncStatus, state: "storeUnavailable", storeProblem, isReady: false };
+  };
   const findProblem =
     syncStall ?? (() => (engine.syncStatus.state === "unreachable" ? UNREACHABLE : undefined));
   return {
     "GET /live": routeListener((c) => sendText(c, 200, ""), logger),
-    // A standby responds with 503. This route ignores the network, because a cancellation must arrive during an outage.
+    // A standby responds with 503. This route ignores the network and the database, because a cancellation must arrive during an outage.
     "GET /active": routeListener((c) => sendText(c, 200, ""), logger),
     "GET /health": routeListener((c) => {
-      const problem = describeProblem(engine.syncStatus, findProblem());
+      const problem = describeProblem(readStatus(), findProblem());
       if (problem === undefined) return sendText(c, 200, "");
       return sendJson(c, 503, `${JSON.stringify({ cause: problem.cause, reason: problem.reason })}\n`);
     }, logger),
     "GET /metrics": routeListener(async (c) => sendText(c, 200, await metrics.text()), logger),
     "GET /ready": routeListener((c) => {
-      const { isReady, state, blocksBehind } = engine.syncStatus;
+      const { isReady, state, blocksBehind } = readStatus();
       const body = JSON.stringify({ is_ready: isReady, state, blocks_behind: String(blocksBehind) });
       return sendJson(c, isReady ? 200 : 503, `${body}\n`);
     }, logger),

@@ -26,6 +26,8 @@ import type { WalletDatabase } from "./wallet-database.ts";
 
 const RENEWALS_PER_DURATION = 15;
 const USABLE_SHARE = 2 / 3;
+/** The share of the duration, three renewal intervals, after which a renewal that has no response counts as failed. */
+const OVERDUE_SHARE = 3 / RENEWALS_PER_DURATION;
 const RETRY_MS = 250;
 const MAX_PARAMETERS = 65_535;
 /** The time after which closing gives up on releasing the lease. The lease then expires instead. */
@@ -76,6 +78,8 @@ export class Lease implements AsyncDisposable {
   /** The last version that the database confirmed, and the time at which the statement that wrote it was sent. */
   #confirmed: { readonly version: bigint; readonly sentAt: number };
   #lastFailure: PostgresError | undefined;
+  /** Whether an attempt to write has failed since the last confirmed version. Every write renews the lease. */
+  #hasFailedRenewal = false;
 
   constructor(database: WalletDatabase, holder: Holder, version: bigint, sentAt: number) {
     this.#database = database;
@@ -94,6 +98,13 @@ export class Lease implements AsyncDisposable {
 
   get hasEnded(): boolean {
     return this.#ended.aborted;
+  }
+
+  /** Returns a description of the problem if the latest renewal has failed or is overdue. It contains no secrets. */
+  findProblem(): string | undefined {
+    const isOverdue = systemClock.now() - this.#confirmed.sentAt > this.#holder.durationMs * OVERDUE_SHARE;
+    if (!this.#hasFailedRenewal && !isOverdue) return undefined;
+    return "the lease on the wallet database is not being renewed; check the database and the connection to it";
   }
 
   /** Returns the rows of a query, in its order. */
@@ -151,6 +162,7 @@ export class Lease implements AsyncDisposable {
         return attempt(session, next.version);
       });
       this.#confirmed = next;
+      this.#hasFailedRenewal = false;
       return result;
     });
   }
@@ -173,8 +185,10 @@ export class Lease implements AsyncDisposable {
         this.#lose("another service has taken over, or the database has lost recent writes");
       } catch (error) {
         if (!(error instanceof PostgresError)) throw error;
-        if (error.retryable) this.#lastFailure = error;
-        else if (
+        if (error.retryable) {
+          this.#lastFailure = error;
+          this.#hasFailedRenewal ||= purpose === "write";
+        } else if (
           error.code === "Statement" &&
           (purpose === "read" || INVALID_DATA.test(`${error.data.sqlState}`))
         ) {
