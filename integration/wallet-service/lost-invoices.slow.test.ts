@@ -77,6 +77,8 @@ async function setUp(source: (typeof SOURCES)[number]) {
       clock: hurriedClock,
       signerFor: createInlineSigner,
       network: access,
+      // As in the recovery procedure.
+      invoiceMoves: false,
     });
   const shop = {
     network,
