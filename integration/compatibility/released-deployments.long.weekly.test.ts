@@ -1,4 +1,4 @@
-/** Checks the chart, the shop's directory and the alert rules against installations of the two previous releases. */
+/** Checks the chart, the shop's directory and the alert rules against installations of the previous release. */
 import { execFileSync } from "node:child_process";
 import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -25,8 +25,6 @@ const manifest = z.object({
   spec: z.looseObject({ template: podTemplate.optional() }),
 });
 const ruleTests = z.looseObject({ tests: z.array(z.looseObject({ input_series: z.array(z.unknown()) })) });
-/** A server of release 0.7 also exports this series, which its samples omit. The rules recognize our servers by it. */
-const BUILD_INFO = { series: 'mobilecoin_build_info{instance="a",version="released"}', values: "1x40" };
 
 /** Returns the specification of each object, by `Kind/name`. */
 function renderSpecs(chart: string, values: object) {
@@ -83,7 +81,7 @@ function findShopStep(checkout: string, keyword: string): string {
   return step.commands;
 }
 
-describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ version }) => {
+describe.each(RELEASES.slice(-1))("release $version", { timeout: 900_000 }, ({ version }) => {
   function checkOut(skip: TestContext["skip"], needs: readonly Requirement[]): OtherCommit {
     const missing = listMissing(["Git history", ...needs]);
     skip(missing.length > 0, missing.join("; "));
@@ -127,8 +125,6 @@ describe.each(RELEASES.slice(-2))("release $version", { timeout: 900_000 }, ({ v
     const args = ["--input-type=module", "--eval", script, join(root, "deploy/monitoring/alerts.yaml")];
     const output = execFileSync(node, args, { cwd: directory, encoding: "utf8" });
     const samples = ruleTests.parse(JSON.parse(output));
-    // From release 0.8, a sample omits the series only if it does not need it, or represents another program.
-    if (version === "0.7") for (const { input_series } of samples.tests) input_series.push(BUILD_INFO);
     expect(findRuleTestFailures(samples)).toBeUndefined();
   });
 

@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { rmSync } from "node:fs";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { EnclaveSite } from "@mobilecoin-ts/enclave";
@@ -5,7 +6,7 @@ import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import { IngestError, type IngestServer } from "@mobilecoin-ts/fog-ingest";
 import { IngestSlots } from "@mobilecoin-ts/fog-site/internal/keys";
 import type { IngressKeyRecord, RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { type Logger, type MetricsRegistry, type Sleep, sleep } from "@mobilecoin-ts/service";
+import { type Logger, type MetricsRegistry, readAdminToken, type Sleep, sleep } from "@mobilecoin-ts/service";
 
 export interface IngestClusterOptions {
   /** The directory that holds one state file per server. */
@@ -81,6 +82,8 @@ export class IngestCluster {
     } = this.#options;
     const options = {
       localNodeId: `localhost:${8090 + number}`,
+      // The devnet manages its own keys, so a tool can change them only with a token that the user has set.
+      adminToken: readAdminToken() ?? randomUUID(),
       blocks,
       database,
       enclave: site,

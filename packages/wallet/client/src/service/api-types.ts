@@ -52,7 +52,7 @@ export interface Methods {
         [k: string]: Balance;
       };
       /**
-       * The invoice funds that the recovery phrase alone does not find, in smallest units by token id.
+       * The unmoved invoice funds, in smallest units by token id. The recovery phrase finds them only if a payment's memo has the invoice's request id.
        */
       backup_only_per_token?: {
         [k: string]: string;

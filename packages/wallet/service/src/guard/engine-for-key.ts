@@ -2,13 +2,13 @@
  * The single path through which the APIs move funds or reveal a transaction that could move funds. All members of the
  * engine and its accounts are listed explicitly, so adding a member causes a compile error until it is handled here.
  */
+
 import type { PaymentAccess } from "@mobilecoin-ts/sdk";
-import { cancellationIdOf, markStopped } from "@mobilecoin-ts/sdk/internal";
+import { cancellationIdOf, isInvoiceIndex, markStopped } from "@mobilecoin-ts/sdk/internal";
 import { generatedKey, keyOfTransaction } from "../engine/indexing/payment-ids.ts";
 import { forwardAccountLists, forwardEngineLists } from "../engine/views/sync-lists.ts";
 import type { ServiceAccount, ServiceOrder, TransactionLog, WalletEngine } from "../model/engine.ts";
 import { WalletServiceError } from "../model/error.ts";
-import { isInvoiceIndex } from "../model/records/invoice-record.ts";
 import { hasPayoutRules, requireUnrestricted } from "./api-key.ts";
 import type { Payer, PayoutGuard } from "./payout-guard.ts";
 

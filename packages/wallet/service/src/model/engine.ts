@@ -334,7 +334,7 @@ export interface ServiceAccount extends AccountLists {
    */
   balances(): ReadonlyMap<bigint, TokenBalance>;
   /**
-   * The funds on invoice subaddresses by token id, which the recovery phrase alone does not find. They count until the
+   * The funds on invoice subaddresses by token id, which the recovery phrase may not find. They count until the
    * ledger shows them as spent.
    */
   readonly backupOnlyFunds?: ReadonlyMap<bigint, bigint> | undefined;

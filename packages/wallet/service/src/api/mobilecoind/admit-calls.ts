@@ -22,7 +22,7 @@ export interface AdmissionOptions
 }
 
 /** Returns the options' guard, or one for their API key. @throws WalletServiceError `ApiKeyRequired`, `InvalidArgument` */
-function chooseGuard({ guard, apiKey, noApiKey }: AdmissionOptions): Authenticator {
+export function chooseGuard({ guard, apiKey, noApiKey }: AdmissionOptions): Authenticator {
   if (guard === undefined) {
     requireApiKey({ apiKey, noApiKey });
     return { authenticate: createKeyCheck(apiKey) };

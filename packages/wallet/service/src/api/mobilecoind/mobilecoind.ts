@@ -13,6 +13,7 @@ import { findCall, GRPC_CALLS } from "./calls/all-calls.ts";
 import { Daemon, type NetworkFacts } from "./daemon.ts";
 import type { EngineLock } from "./engine-lock.ts";
 import type { MobilecoindClient } from "./json/route.ts";
+import { createKeyedClient } from "./keyed-client.ts";
 
 export interface MobilecoindOptions extends NetworkFacts {
   /** The engine, or a lock that opens it once a client has supplied the password. */
@@ -54,19 +55,7 @@ export class Mobilecoind {
 
   /** Returns an in-process client that sends this API key with each call. */
   clientFor(apiKey: string | undefined): MobilecoindClient {
-    if (apiKey === undefined) return this.client;
-    const { unary, stream } = this.#transport;
-    const withKey = (header?: HeadersInit) => {
-      const headers = new Headers(header);
-      headers.set("x-api-key", apiKey);
-      return headers;
-    };
-    return createClient(MobilecoindAPI, {
-      unary: (method, signal, timeoutMs, header, ...rest) =>
-        unary(method, signal, timeoutMs, withKey(header), ...rest),
-      stream: (method, signal, timeoutMs, header, ...rest) =>
-        stream(method, signal, timeoutMs, withKey(header), ...rest),
-    });
+    return apiKey === undefined ? this.client : createKeyedClient(this.#transport, apiKey);
   }
 
   addRoutes(router: ConnectRouter): void {

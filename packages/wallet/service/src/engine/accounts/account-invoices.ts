@@ -3,10 +3,12 @@
  * each unknown subaddress in the store. Fog view must be queried for each invoice, so ended ones are retired from the queries:
  * after a day, or earlier if the account is full. An invoice that is retired early is called dropped.
  */
+
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { ExternalSubaddresses } from "@mobilecoin-ts/sdk/internal";
+import { isInvoiceIndex } from "@mobilecoin-ts/sdk/internal";
 import type { AccountKeys } from "../../model/records/account-record.ts";
-import { findEndTime, hashInvoiceOwner, isInvoiceIndex } from "../../model/records/invoice-record.ts";
+import { findEndTime, hashInvoiceOwner } from "../../model/records/invoice-record.ts";
 import { type Connection, collect, type Read, read, stream } from "../../storage/database/program.ts";
 import { BATCH_SIZE, mapEntries } from "../../storage/database/table.ts";
 import type { Tables } from "../../storage/tables.ts";

@@ -3,12 +3,12 @@
  * wallet scans. A move is an ordinary merge, so it is neither a deposit nor a withdrawal. This module stores nothing: the
  * unspent outputs show what remains to be moved, and the logs show the fees that were spent.
  */
+
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import { type Conditions, isMoveId, planMove } from "@mobilecoin-ts/sdk/internal";
+import { type Conditions, isInvoiceIndex, isMoveId, planMove } from "@mobilecoin-ts/sdk/internal";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { WalletEngine } from "../../model/engine.ts";
-import { isInvoiceIndex } from "../../model/records/invoice-record.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
 import type { OwnTxo } from "../../model/records/own-txo.ts";
 import { USUAL_FEES } from "../../model/usual-fees.ts";

@@ -1,11 +1,12 @@
 import { setImmediate } from "node:timers/promises";
 import { abortable } from "@mobilecoin-ts/runtime";
+import { isInvoiceIndex } from "@mobilecoin-ts/sdk/internal";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { DepositCursor } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
 import type { FeedStatus } from "../../model/feed-status.ts";
 import { type DepositRecord, depositRecordOf } from "../../model/records/deposit-record.ts";
-import { hashInvoice, hashInvoiceOwner, isInvoiceIndex } from "../../model/records/invoice-record.ts";
+import { hashInvoice, hashInvoiceOwner } from "../../model/records/invoice-record.ts";
 import type { PlacedTxo } from "../../model/records/own-txo.ts";
 import { type Read, read, type Write } from "../../storage/database/program.ts";
 import type { StoredDeposit } from "../../storage/tables.ts";

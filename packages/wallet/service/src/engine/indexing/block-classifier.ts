@@ -2,6 +2,7 @@
  * Decides which outputs are deposits. See docs/wallet-service/deposits.md for the rules, and docs/internals/adr/0014 for the
  * rationale.
  */
+
 import {
   CHANGE_SUBADDRESS,
   DEFAULT_SUBADDRESS,
@@ -9,11 +10,11 @@ import {
   GIFT_CODE_SUBADDRESS,
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { isInvoiceIndex } from "@mobilecoin-ts/sdk/internal";
 import { MAX_INPUTS, type Memo } from "@mobilecoin-ts/transaction";
 import { sumValues } from "../../model/amounts.ts";
 import type { UncertaintyReason } from "../../model/engine.ts";
 import { readMemo, readOutlay } from "../../model/memos.ts";
-import { isInvoiceIndex } from "../../model/records/invoice-record.ts";
 import type { PlacedTxo } from "../../model/records/own-txo.ts";
 
 /**

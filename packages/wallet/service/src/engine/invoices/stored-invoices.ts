@@ -1,6 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import { type Conditions, planMove } from "@mobilecoin-ts/sdk/internal";
+import { type Conditions, isInvoiceIndex, planMove } from "@mobilecoin-ts/sdk/internal";
 import type {
   Deposit,
   ExpiryPosition,
@@ -12,7 +12,7 @@ import type {
 } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
 import type { Funding, InvoiceFilter } from "../../model/invoice-filter.ts";
-import { deriveInvoice, findEndTime, isInvoiceIndex } from "../../model/records/invoice-record.ts";
+import { deriveInvoice, findEndTime } from "../../model/records/invoice-record.ts";
 import { type Connection, type Read, read } from "../../storage/database/program.ts";
 import { BATCH_SIZE } from "../../storage/database/table.ts";
 import type { Tables } from "../../storage/tables.ts";

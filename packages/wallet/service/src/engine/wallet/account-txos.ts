@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Conditions } from "@mobilecoin-ts/sdk/internal";
+import { isInvoiceIndex } from "@mobilecoin-ts/sdk/internal";
 import type { TokenBalance, TxoStatus } from "../../model/engine.ts";
-import { isInvoiceIndex } from "../../model/records/invoice-record.ts";
 import { type OwnTxo, stateOf } from "../../model/records/own-txo.ts";
 import type { Totals } from "../../storage/tables.ts";
 import { type BalanceCategory, BalanceSheet } from "./balance-sheet.ts";

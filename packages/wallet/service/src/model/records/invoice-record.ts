@@ -35,11 +35,6 @@ interface Hasher {
   hash(kind: string, ...values: readonly (string | bigint | Uint8Array)[]): string;
 }
 
-/** Returns whether an index is in the range that invoices use. */
-export function isInvoiceIndex(index: bigint): boolean {
-  return index >> INDEX_BITS === 1n;
-}
-
 /** Identifies the keys that own invoices. Unlike an account's id, it does not depend on Fog settings or a migration. */
 export function hashInvoiceOwner(tables: Hasher, keys: AccountKeys): string {
   const { viewPrivateKey, spendPublicKey } = keys instanceof AccountKey ? keys.viewAccountKey() : keys;

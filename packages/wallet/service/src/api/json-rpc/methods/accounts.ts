@@ -30,7 +30,7 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
       backupOnlyPerToken: omitIfUndefined(
         described(
           mapOf(decimal),
-          "The invoice funds that the recovery phrase alone does not find, in smallest units by token id.",
+          "The unmoved invoice funds, in smallest units by token id. The recovery phrase finds them only if a payment's memo has the invoice's request id.",
         ),
       ),
       coverage: described(

@@ -28,7 +28,7 @@ beforeAll(async () => {
     engine: closing.use(await testEngine({ network: ledger })),
     chainId: "local",
   });
-  ({ url } = closing.use(await startMobilecoindJson({ client, port: 0 })));
+  ({ url } = closing.use(await startMobilecoindJson({ client, port: 0, noApiKey: true })));
   const range = { first_subaddress: 0, num_subaddresses: 10 };
   const added = await post("/monitors", { account_key: keys, ...range });
   expect(added).toEqual({ monitor_id: expect.stringMatching(/^[0-9a-f]{64}$/), is_new: true });
@@ -146,4 +146,14 @@ test("reports failures as plain text", async () => {
   const wrong = await fetch(`${url}/monitors`, { method: "POST", headers, body: '{"account_key": {}}' });
   expect([wrong.status, await wrong.text()]).toEqual([422, expect.stringContaining("view_private_key")]);
   expect((await fetch(`${url}/nothing`)).status).toBe(404);
+});
+
+test("a gateway with a single client needs an API key", async () => {
+  await using engine = await testEngine({ network: ledgerOfStrangers(1) });
+  const { client } = new Mobilecoind({ engine, chainId: "local" });
+  await expect(startMobilecoindJson({ client, port: 0 })).rejects.toMatchObject({ code: "ApiKeyRequired" });
+  await using server = await startMobilecoindJson({ client, port: 0, apiKey: "the key" });
+  const list = async (headers = {}) => (await fetch(`${server.url}/monitors`, { headers })).text();
+  expect(await list()).toBe("Failed: the X-API-KEY header is missing");
+  expect(JSON.parse(await list({ "x-api-key": "the key" }))).toEqual({ monitor_ids: [] });
 });

@@ -10,12 +10,14 @@ import {
   sendText,
 } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
+import type { ApiKeyOptions } from "../../../guard/startup-key.ts";
 import { type Authenticator, authenticationError, callerOf, requiresKey } from "../../shared/caller.ts";
 import { OUTCOME_HEADERS } from "../../shared/grpc-errors.ts";
 import { describeExcluded, isLedgerCall } from "../../shared/ledger-only.ts";
 import { createRequestCheck, listOutsideBody, mentionsIdempotencyKey } from "../../shared/request-check.ts";
 import { type ServiceServerOptions, startServiceServer } from "../../shared/service-server.ts";
 import { formatJsonLine } from "../../shared/values/json.ts";
+import { chooseGuard } from "../admit-calls.ts";
 import { type MobilecoindClient, PathValues, type Route } from "./route.ts";
 import { accountRoutes } from "./routes/account-routes.ts";
 import { codeRoutes } from "./routes/code-routes.ts";
@@ -37,9 +39,10 @@ export const GATEWAY_ROUTES: readonly Route[] = [
   ...ledgerRoutes,
 ];
 
-export interface MobilecoindJsonOptions extends ServiceServerOptions {
+export interface MobilecoindJsonOptions extends ServiceServerOptions, ApiKeyOptions {
   /**
    * A client for any mobilecoind instance, or a function that returns the client to use for a request's `X-API-KEY`.
+   * A single client acts for every caller, so it needs `guard`, `apiKey` or `noApiKey`.
    */
   readonly client: MobilecoindClient | ((apiKey: string | undefined) => MobilecoindClient);
   /**
@@ -55,10 +58,12 @@ export interface MobilecoindJsonOptions extends ServiceServerOptions {
  * Serves mobilecoind's API as JSON over HTTP (03 section 2.17). A failed call is reported as plain text with status 200, as clients of
  * the reference's gateway expect.
  *
- * @throws ServiceError `Listen`, or `AccessPolicy` for a malformed allowed host or origin
+ * @throws WalletServiceError `ApiKeyRequired`, `InvalidArgument`; ServiceError `Listen`, or `AccessPolicy` for a malformed allowed host or origin
  */
-export function startMobilecoindJson(options: MobilecoindJsonOptions): Promise<HttpServer> {
-  const { client, guard } = options;
+export async function startMobilecoindJson(options: MobilecoindJsonOptions): Promise<HttpServer> {
+  const { client } = options;
+  const forwardsKeys = typeof client === "function" && !options.apiKey;
+  const guard = forwardsKeys ? options.guard : chooseGuard(options);
   const app = httpApp().onError((error, c) => {
     if (error instanceof ConnectError) {
       for (const name of Object.values(OUTCOME_HEADERS)) {
