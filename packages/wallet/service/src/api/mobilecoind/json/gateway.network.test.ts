@@ -149,7 +149,7 @@ test("reports failures as plain text", async () => {
 });
 
 test("a gateway with a single client needs an API key", async () => {
-  await using engine = await testEngine({ network: ledgerOfStrangers(1) });
+  await using engine = await testEngine({ network: ledger });
   const { client } = new Mobilecoind({ engine, chainId: "local" });
   await expect(startMobilecoindJson({ client, port: 0 })).rejects.toMatchObject({ code: "ApiKeyRequired" });
   await using server = await startMobilecoindJson({ client, port: 0, apiKey: "the key" });
