@@ -1,4 +1,9 @@
-export { guardAdminCalls, guardAdminPages, requireAdminToken } from "./admin/admin-guard.ts";
+export {
+  guardAdminCalls,
+  guardAdminPages,
+  rejectWrongAdminToken,
+  requireAdminToken,
+} from "./admin/admin-guard.ts";
 export {
   CHAIN_METRICS,
   type ChainDependency,

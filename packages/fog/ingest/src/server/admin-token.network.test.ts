@@ -42,6 +42,13 @@ test("without the token, both ports accept only calls that change nothing", asyn
   await expect(stranger.retire()).rejects.toThrow("set MC_ADMIN_TOKEN");
 });
 
+test("the operator port rejects a status call with a wrong token", async () => {
+  await using cluster = await TestCluster.create();
+  await using one = await cluster.start("one", { adminToken });
+  using client = new IngestClient(one.server.clientUri, { adminToken: "another-token" });
+  await expect(client.status()).rejects.toThrow("the admin token is missing or wrong");
+});
+
 test.each([
   ["require", adminToken],
   ["do not require", undefined],

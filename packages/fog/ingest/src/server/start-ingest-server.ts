@@ -16,7 +16,7 @@ import {
   sleep,
   startServer,
 } from "@mobilecoin-ts/service";
-import { guardAdminCalls, reportChainStatus } from "@mobilecoin-ts/service/internal";
+import { guardAdminCalls, rejectWrongAdminToken, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestError } from "../error.ts";
@@ -146,6 +146,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
     ...shared,
     interceptors: [
       countCalls,
+      rejectWrongAdminToken(options.clientListen.host, adminToken),
       guardAdminCalls(options.clientListen.host, adminToken, READ_ONLY_OPERATOR_METHODS),
     ],
     routes(router) {

@@ -69,6 +69,11 @@ test("an admin server protects all but its read-only calls, and never logs a tok
   await createClient(Health, stranger).check({});
   await createClient(BuildInfoApi, stranger).getBuildInfo({});
   expect((await fetch(`http://${server.uri.address}/metrics`)).status).toBe(200);
+  const postJson = async (method: string) => {
+    const init = { method: "POST", headers: { "content-type": "application/json" }, body: "{}" };
+    return (await fetch(`http://${server.uri.address}/admin.AdminAPI/${method}`, init)).status;
+  };
+  expect([await postJson("GetInfo"), await postJson("TestLogError")]).toEqual([200, 401]);
 
   expect(await findCode(admin.setRustLog({ rustLog: "off" }))).toBe(Code.Unauthenticated);
   expect(await findCode(admin.testLogError({}))).toBe(Code.Unauthenticated);
@@ -128,6 +133,10 @@ test("a blank variable is not a token, and an error does not quote an invalid on
   expect(readAdminToken()).toBe(TOKEN);
   vi.stubEnv("MC_ADMIN_TOKEN", "two\nlines");
   expect(readAdminToken).toThrow(/^MC_ADMIN_TOKEN must be(?!.*lines)/s);
+  vi.stubEnv("MC_ADMIN_TOKEN", "false");
+  expect(readAdminToken).toThrow("at least 12");
+  vi.stubEnv("MC_ADMIN_TOKEN", "off");
+  expect(readAdminToken()).toBe("off");
 });
 
 test("a server that depends on operator calls needs a token or the opt-out, except on loopback", () => {

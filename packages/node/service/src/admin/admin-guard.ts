@@ -33,13 +33,32 @@ export function guardAdminCalls(
   token: string | undefined,
   readOnly: readonly Method[] = [],
 ): Interceptor {
-  const open = new Set<object>([...READ_ONLY_METHODS, ...readOnly]);
+  // A request has a copy of its method's descriptor, unless it uses gRPC.
+  const open = new Set([...READ_ONLY_METHODS, ...readOnly].map(formatPath));
   return (next) => async (request) => {
-    if (open.has(request.method)) return next(request);
-    const rejection = findRejection(host, token, request.header.get("authorization") ?? "");
-    if (rejection !== undefined) throw new ConnectError(rejection, Code.Unauthenticated);
+    if (!open.has(formatPath(request.method))) requireToken(host, token, request.header);
     return next(request);
   };
+}
+
+/**
+ * Returns an interceptor that rejects even a read-only call if it carries a wrong token. An overseer with such a token
+ * then fails at its first poll, instead of during a failover.
+ */
+export function rejectWrongAdminToken(host: string, token: string | undefined): Interceptor {
+  return (next) => async (request) => {
+    if (token !== undefined && request.header.has("authorization")) requireToken(host, token, request.header);
+    return next(request);
+  };
+}
+
+function formatPath({ parent, name }: Pick<Method, "parent" | "name">): string {
+  return `${parent.typeName}/${name}`;
+}
+
+function requireToken(host: string, token: string | undefined, headers: Headers): void {
+  const rejection = findRejection(host, token, headers.get("authorization") ?? "");
+  if (rejection !== undefined) throw new ConnectError(rejection, Code.Unauthenticated);
 }
 
 /** Returns the routes of an operator port that listens on `host`. Only GET routes are read-only. */

@@ -9,15 +9,16 @@ export const NO_ADMIN_TOKEN = "off";
  * Returns the value of `MC_ADMIN_TOKEN`, or undefined if it is blank. There is no flag, because other users can read a
  * process's arguments.
  *
- * @throws ServiceError `AdminToken` if a header cannot carry the value.
+ * @throws ServiceError `AdminToken` if the value is too short, or a header cannot carry it.
  */
 export function readAdminToken(): string | undefined {
   const token = process.env.MC_ADMIN_TOKEN?.trim() ?? "";
   if (token === "") return undefined;
-  if (/^[!-~]+$/.test(token)) return token;
+  // The minimum length also rejects a mistaken opt-out, such as "false".
+  if (token === NO_ADMIN_TOKEN || /^[!-~]{12,}$/.test(token)) return token;
   throw new ServiceError(
     "AdminToken",
-    "MC_ADMIN_TOKEN must be printable ASCII without spaces; generate one with: openssl rand -hex 32",
+    `MC_ADMIN_TOKEN must be "${NO_ADMIN_TOKEN}", or at least 12 printable ASCII characters without spaces; generate one with: openssl rand -hex 32`,
   );
 }
 
