@@ -4,7 +4,8 @@
  *
  * Errors never quote the input, because any part of a malformed string may be part of the password. Logs and connection
  * errors do quote hosts, users, databases and paths. A string is therefore rejected, even if libpq would accept it, if a
- * mistake may have moved the password into one of those values.
+ * mistake may have moved the password into one of those values. These checks read the NFKC form, because an input method
+ * may have typed a full-width separator.
  */
 import { isIP } from "node:net";
 import { invalidUrl } from "./error.ts";
@@ -27,7 +28,7 @@ export function parseConnectionString(text: string): Map<string, string> {
   const pairs = url === undefined ? keywordParameters(text) : urlParameters(url);
   for (const [keyword, value] of pairs) requireNoCredentials(keyword, value);
   const parameters = new Map(pairs);
-  if (parameters.get("user")?.includes(":") && !parameters.has("password"))
+  if (parameters.get("user")?.normalize("NFKC").includes(":") && !parameters.has("password"))
     throw invalidUrl('the user name contains ":" and there is no password; specify the two separately');
   return parameters;
 }
@@ -35,7 +36,7 @@ export function parseConnectionString(text: string): Map<string, string> {
 /** Checks that a value is safe to log, unless its parameter is a secret. @throws PostgresError `InvalidUrl` */
 export function requireNoCredentials(keyword: string, value: string): void {
   if (SECRETS.has(keyword)) return;
-  if (CREDENTIALS.test(value)) {
+  if (CREDENTIALS.test(value.normalize("NFKC"))) {
     throw invalidUrl(
       "the value of a parameter or of a PG* variable contains a URL or a password; specify each parameter separately",
     );
@@ -58,7 +59,7 @@ function keywordParameters(text: string): [string, string][] {
   }
   for (const [, keyword = "", , plain = ""] of pairs) {
     // Only these values commonly contain "=".
-    if (SECRETS.has(keyword) || keyword === "options" || !/[;=]/.test(plain)) continue;
+    if (SECRETS.has(keyword) || keyword === "options" || !/[;=]/.test(plain.normalize("NFKC"))) continue;
     throw invalidUrl(
       'separate keyword=value pairs with spaces, not with semicolons or other characters; put a value in single quotes if it is empty or contains ";" or "="',
     );
@@ -71,15 +72,7 @@ function keywordParameters(text: string): [string, string][] {
 
 function urlParameters(url: Readonly<Record<string, string | undefined>>): [string, string][] {
   const { user = "", password, hosts = "", dbname = "", query = "" } = url;
-  // With an unescaped "@" or "/" in the password, its remainder would be logged as the host or database name.
-  if (hosts.includes("@") || dbname.includes("@") || /[?&](?:ssl)?password=/.test(password ?? "")) {
-    throw invalidUrl(`unexpected "@"; ${ENCODING_HINT}`);
-  }
-  if (/[\s;&=]/.test(user + hosts + dbname) || dbname.includes(":")) {
-    throw invalidUrl(
-      `unexpected separator or whitespace; start the parameters with "?", join them with "&", and ${ENCODING_HINT}`,
-    );
-  }
+  requireSeparateParts(...[user, password, hosts, dbname].map((part) => part?.normalize("NFKC")));
   const addresses = hosts.split(",").map((address) => {
     const parts = HOST_AND_PORT.exec(address)?.groups;
     if (parts === undefined) throw invalidUrl("malformed IPv6 address; expected a host such as [::1]:5432");
@@ -91,6 +84,19 @@ function urlParameters(url: Readonly<Record<string, string | undefined>>): [stri
     ([keyword, value]): [string, string][] => (value ? [[keyword, decode(value)]] : []),
   );
   return [...components, ...(query === "" ? [] : query.replace(/&$/, "").split("&").map(queryParameter))];
+}
+
+/** Checks that no part of a URL contains the separator of another part. @throws PostgresError `InvalidUrl` */
+function requireSeparateParts(user = "", password = "", hosts = "", dbname = ""): void {
+  // With an unescaped "@" or "/" in the password, its remainder would be logged as the host or database name.
+  if (hosts.includes("@") || dbname.includes("@") || /[?&](?:ssl)?password=/.test(password)) {
+    throw invalidUrl(`unexpected "@"; ${ENCODING_HINT}`);
+  }
+  if (/[\s;&=]/.test(user + hosts + dbname) || dbname.includes(":")) {
+    throw invalidUrl(
+      `unexpected separator or whitespace; start the parameters with "?", join them with "&", and ${ENCODING_HINT}`,
+    );
+  }
 }
 
 function queryParameter(pair: string): [string, string] {
