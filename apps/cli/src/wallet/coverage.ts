@@ -6,6 +6,11 @@ import { formatWalletFlags } from "./suggested-flags.ts";
 
 const NODE_TIMEOUT_MS = 10_000;
 
+/** The advice that accompanies every warning about an unknown subaddress. */
+export const INVOICE_NOTE =
+  "note: a search cannot find the subaddresses of invoices; if a wallet service created invoices for this account, " +
+  'see "Recovery from the phrase" in docs/reference/invoices.md\n';
+
 /** Returns the first block that a wallet scans, or undefined if it skips no blocks. */
 export function findFirstBlock({ snapshot: { coverage } }: OpenWallet): bigint | undefined {
   return coverage.kind === "fromBlock" ? coverage.firstBlock : undefined;
@@ -20,7 +25,8 @@ export function reportUnknownSubaddresses(
   if (snapshot.untrackedSubaddresses.length === 0) return;
   err.write(
     "warning: the account was paid at an unknown subaddress, so the balance may be too low; " +
-      `to search the first million, use "mobilecoin account balance ${options.account} --search-subaddresses 1000000${formatWalletFlags(options)}"\n`,
+      `to search the first million, use "mobilecoin account balance ${options.account} --search-subaddresses 1000000${formatWalletFlags(options)}"\n` +
+      INVOICE_NOTE,
   );
 }
 

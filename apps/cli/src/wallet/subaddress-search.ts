@@ -1,5 +1,6 @@
 import type { OpenWallet } from "@mobilecoin-ts/sdk";
 import { Progress } from "../terminal/progress.ts";
+import { INVOICE_NOTE } from "./coverage.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 
 /** Searches the first `count` subaddresses for funds whose subaddress is unknown, and records those that it finds. */
@@ -24,6 +25,7 @@ export async function searchSubaddresses(
   if (wallet.snapshot.untrackedSubaddresses.length === 0) return;
   terminal.err.write(
     `warning: the account was paid at a subaddress that is not among the first ${count}, so the balance may be too low; ` +
-      "search more, or pass its index to --subaddress\n",
+      "search more, or pass its index to --subaddress\n" +
+      INVOICE_NOTE,
   );
 }

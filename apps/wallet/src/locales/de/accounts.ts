@@ -87,7 +87,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       stop: "Suche beenden",
       complete: "Adresssuche abgeschlossen",
       incomplete:
-        "Die Suche ist abgeschlossen, und gefundenes Guthaben wird jetzt angezeigt. Mindestens eine Adresse ist weiterhin unbekannt. Wenn eine andere Wallet mehr Guthaben anzeigt, sende es von dort an diese Wallet.",
+        "Die Suche ist abgeschlossen, und gefundenes Guthaben wird jetzt angezeigt. Mindestens eine Adresse ist weiterhin unbekannt. Wenn eine andere Wallet mehr Guthaben anzeigt, sende es von dort an diese Wallet. Wenn dieses Konto Zahlungen auf Rechnungen erhalten hat, stelle sie mit dem Wallet-Dienst wieder her.",
     },
     scan: {
       title: "Guthabensuche",

@@ -85,7 +85,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       stop: "Detener búsqueda",
       complete: "Búsqueda de direcciones completada",
       incomplete:
-        "La búsqueda terminó y tu saldo incluye los fondos encontrados. Al menos una dirección sigue siendo desconocida. Si otra billetera muestra más fondos, envíalos desde allí a esta billetera.",
+        "La búsqueda terminó y tu saldo incluye los fondos encontrados. Al menos una dirección sigue siendo desconocida. Si otra billetera muestra más fondos, envíalos desde allí a esta billetera. Si esta cuenta recibió pagos de facturas, recupéralos con el servicio de billetera.",
     },
     scan: {
       title: "Búsqueda de fondos",

@@ -86,7 +86,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       stop: "Arrêter la recherche",
       complete: "Recherche d’adresses terminée",
       incomplete:
-        "La recherche est terminée et votre solde inclut les fonds trouvés. Au moins une adresse reste inconnue. Si un autre portefeuille affiche davantage de fonds, utilisez-le pour les envoyer à ce portefeuille.",
+        "La recherche est terminée et votre solde inclut les fonds trouvés. Au moins une adresse reste inconnue. Si un autre portefeuille affiche davantage de fonds, utilisez-le pour les envoyer à ce portefeuille. Si ce compte a reçu des paiements de factures, récupérez-les avec le service de portefeuille.",
     },
     scan: {
       title: "Recherche de fonds",

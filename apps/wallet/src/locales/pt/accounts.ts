@@ -79,7 +79,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       stop: "Parar a busca",
       complete: "Busca de endereços concluída",
       incomplete:
-        "A busca terminou e seu saldo inclui os valores encontrados. Pelo menos um endereço continua desconhecido. Se outra carteira mostrar mais saldo, envie-o de lá para esta carteira.",
+        "A busca terminou e seu saldo inclui os valores encontrados. Pelo menos um endereço continua desconhecido. Se outra carteira mostrar mais saldo, envie-o de lá para esta carteira. Se esta conta recebeu pagamentos de faturas, recupere-os com o serviço de carteira.",
     },
     scan: {
       title: "Busca de saldo",

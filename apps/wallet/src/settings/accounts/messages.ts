@@ -85,7 +85,7 @@ export const messages = defineMessages("settings/accounts", {
     stop: "Stop search",
     complete: "Address search complete",
     incomplete:
-      "The search is complete, and your balance includes any funds that it found. At least one address is still unknown. If another wallet shows more funds, send them from there to this wallet.",
+      "The search is complete, and your balance includes any funds that it found. At least one address is still unknown. If another wallet shows more funds, send them from there to this wallet. If this account received invoice payments, recover them with the wallet service.",
   },
   scan: {
     title: "Recovery scan",
