@@ -9,7 +9,11 @@ import { LedgerLookups } from "./ledger-lookups.ts";
 
 const accountKey = AccountKey.random();
 const stranger = AccountKey.random().defaultSubaddress;
-const clock: Clock = { now: systemClock.now, sleep: (_, signal) => systemClock.sleep(5, signal) };
+let skippedMs = 0;
+const clock: Clock = {
+  now: () => systemClock.now() + skippedMs,
+  sleep: (_, signal) => systemClock.sleep(5, signal),
+};
 const { blockOutputs } = LedgerLookups.prototype;
 
 afterEach(() => vi.restoreAllMocks());
@@ -80,17 +84,26 @@ test("a payment's output and change must be in its block", async () => {
 });
 
 test.for([
-  [5, 0],
-  [8, 1],
-])("an archive that lacks the newest block %i times causes %i warnings", async ([failures = 0, warnings]) => {
-  const { network, engine, adopt } = await setUp();
-  await engine.close();
-  const heights = async () => (failures-- > 0 ? { blockCount: 1n, txOutCount: 12n } : network.networkState());
-  Object.assign(network, { heights });
-  const warn = vi.spyOn(silentLogger, "warn");
-  await adopt();
-  expect(warn.mock.calls.length).toBe(warnings);
-});
+  [5, 0, 0],
+  [1, 30, 1],
+  [3, 35, 2],
+])(
+  "an archive that fails %i times, after %i seconds each, causes %i warnings",
+  async ([failures = 0, seconds = 0, warnings = 0]) => {
+    const { network, engine, adopt } = await setUp();
+    await engine.close();
+    const heights = async () => {
+      if (failures-- <= 0) return network.networkState();
+      skippedMs += seconds * 1_000;
+      return { blockCount: 1n, txOutCount: 12n };
+    };
+    Object.assign(network, { heights });
+    const warn = vi.spyOn(silentLogger, "warn");
+    await adopt();
+    const warning = [{ err: expect.any(Error) }, expect.stringContaining("--tx-source-url")];
+    expect(warn.mock.calls).toEqual(Array(warnings).fill(warning));
+  },
+);
 
 test.for([{ findVerified: async () => undefined }, { verifiesBlocks: true }])(
   "a wrapper that forwards only %o is rejected",

@@ -37,8 +37,9 @@ interface Account {
 
 const TASK = "comparing the stored history with verified blocks";
 const CONCURRENT_CHECKS = 16;
-/** The failed attempt that is logged. Healthy archives publish a block a few seconds after the nodes. */
-const LOGGED_FAILURE = 6;
+/** The wait after which a failure is logged. Healthy archives publish a block a few seconds after the nodes. */
+const FIRST_WARNING_MS = 10_000;
+const WARNING_INTERVAL_MS = 60_000;
 const RETRY_POLICY = { delays: fixedDelays(2_000), maxAttempts: Number.POSITIVE_INFINITY };
 
 /** The `Totals.outputSource` of an account whose outputs come from verified blocks. */
@@ -176,14 +177,20 @@ async function readOutputs(ledger: LedgerReads, index: bigint): Promise<readonly
 
 /** Repeats a request until blocks are available, or the service shuts down. */
 function waitFor<T>({ clock, logger, shutdown }: Context, request: () => Promise<T>): Promise<T> {
-  let failures = 0;
+  let warnAt = clock.now() + FIRST_WARNING_MS;
   return retry(() => abortable(request(), shutdown), RETRY_POLICY, {
     ...(shutdown && { signal: shutdown }),
     sleep: (...wait) => clock.sleep(...wait),
     isRetryable(err) {
       if (!(err instanceof SdkError && err.retryable)) return false;
-      if (++failures === LOGGED_FAILURE)
-        logger.warn({ err }, "cannot check the stored history until blocks are available; retrying");
+      if (clock.now() >= warnAt) {
+        warnAt = clock.now() + WARNING_INTERVAL_MS;
+        logger.warn(
+          { err },
+          "cannot check the stored history until blocks are available, so the service is not listening yet; retrying. " +
+            "Check the connection to the nodes and archives, or name a working archive with --verify-blocks --tx-source-url URL",
+        );
+      }
       return true;
     },
   });
