@@ -483,7 +483,7 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
       requireNewKeys(owner, sameId ? [sameId] : similar);
       requireIndexLimit(options);
       if (networkFog && origin === "imported" && "mnemonic" in imported)
-        requireVisibleToFog(owner, networkFog);
+        requireVisibleToFog(owner, networkFog, this.ledger.verifiesBlocks);
       const last = (options.subaddressIndexLimit ?? options.nextSubaddressIndex ?? FIRST_ASSIGNED) - 1n;
       new TrackedSubaddresses(owner, this.ledger, 0n, []).add({ first: 0n, last });
       // An interrupted removal of this account may have left rows behind.

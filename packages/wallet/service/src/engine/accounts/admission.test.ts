@@ -1,13 +1,14 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
-import { ledgerOfStrangers, synced, testEngine } from "../../testing/test-engine.ts";
+import { ledgerOfStrangers, synced, testEngine, verifyingEngine } from "../../testing/test-engine.ts";
+import { VerifiedView } from "../../testing/verified-view.ts";
 
 const rootEntropy = new Uint8Array(32).fill(3);
 const accountKey = AccountKey.fromRootEntropy(rootEntropy);
+const fog = { reportUrl: "fog://fog.example", reportId: "", authoritySpki: new Uint8Array(8).fill(1) };
 
 test("the same keys cannot be imported twice, whatever their Fog settings or kind", async () => {
   await using engine = await testEngine({ network: ledgerOfStrangers(1) });
-  const fog = { reportUrl: "fog://fog.example", reportId: "", authoritySpki: new Uint8Array(8).fill(1) };
   const { id } = await engine.importAccount({ rootEntropy }, { fog });
   const exists = (how: string) => ({
     code: "AccountExists",
@@ -32,4 +33,12 @@ test("importing again from an earlier block appends the earlier deposits", async
   await synced(engine, network);
   expect(account.balances().get(0n)?.unspent).toBe(3n);
   expect(engine.deposits(cursor)).toMatchObject([{ amount: { value: 1n } }]);
+});
+
+test("with verified blocks, the error for a mnemonic without Fog shows the settings that keep the account's id", async () => {
+  const network = Object.assign(new VerifiedView(ledgerOfStrangers(1)), { addressFog: fog });
+  await using engine = await verifyingEngine({ network });
+  await expect(engine.importAccount({ mnemonic: generateMnemonic() })).rejects.toThrow(
+    /invoice ids depend on its Fog settings.*"report_url":"fog:\/\/fog.example"/,
+  );
 });

@@ -14,16 +14,20 @@ export function isInvisibleToFog({ keys, mainAddress }: AddressOwner): boolean {
 }
 
 /**
- * Checks that an account can be used on a service that has no ledger.
+ * Checks that an account can be used on a service that has no ledger. Verified blocks would reveal its payments, but an
+ * account that such a service created has Fog, and would get other ids and addresses without it.
  *
  * @param networkFog The Fog settings that the error suggests.
- * @throws WalletServiceError `InvalidArgument` if payments to the account would be missed.
+ * @throws WalletServiceError `InvalidArgument` if a full account has no Fog.
  */
-export function requireVisibleToFog(owner: AddressOwner, networkFog?: FogInfo): void {
+export function requireVisibleToFog(owner: AddressOwner, networkFog?: FogInfo, verifiesBlocks = false): void {
   if (!isInvisibleToFog(owner)) return;
+  const problem = verifiesBlocks
+    ? "a service without a ledger does not import a mnemonic without Fog, because an account's id, addresses and invoice ids depend on its Fog settings"
+    : "this service has no ledger and relies on Fog to find payments, so it cannot use an account without Fog";
   throw new WalletServiceError(
     "InvalidArgument",
-    "this service has no ledger and relies on Fog to find payments, so it cannot use an account without Fog: " +
+    `${problem}: ` +
       "pass `fog_info` with the network's Fog report URL and authority key, or use a ledger (`--ledger-db`) instead" +
       (networkFog
         ? `. An account that was created over this network's Fog has \`fog_info\` ${formatFogInfo(networkFog)}`
