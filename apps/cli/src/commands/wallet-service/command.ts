@@ -126,7 +126,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     .option("--watcher-db <folder>", "record the block signatures of each archive in this directory")
     .option(
       "--offline",
-      "run without a network: read the local ledger and build transactions, but do not submit them",
+      "run without a network: read the local ledger and build transactions, but submit none and send no webhooks",
     )
     .option(
       "--peer <uri...>",

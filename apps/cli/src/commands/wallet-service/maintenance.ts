@@ -11,8 +11,9 @@ interface PassphraseOptions extends StoreOptions {
 }
 
 const SECOND_SERVICE_HELP = `
-Start the restored service with --no-move-invoice-funds until the original has stopped permanently.
-Otherwise, it spends outputs that the original also uses.
+To test a backup while the original runs, start the restored service with --offline.
+Otherwise, it sends events to the original's webhooks, and spends outputs that the original also uses.
+In a recovery, stop the original, and pass --no-move-invoice-funds until it can never start again.
 `;
 
 /** Adds the commands for backing up, restoring and re-encrypting a wallet store, and for previewing a migration. */

@@ -327,6 +327,7 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
     "--quorum-set (MC_QUORUM_SET)": quorumSet,
     "--watcher-db (MC_WATCHER_DB)": watcherDb,
     "--t3-uri (T3_URI)": t3Uri,
+    "--deposits-webhook-url (MC_DEPOSITS_WEBHOOK_URL)": options.depositsWebhookUrl || undefined,
     "--merge": options.merge,
     "--move-invoice-funds (MC_MOVE_INVOICE_FUNDS)": options.moveInvoiceFunds,
     "--move-invoice-funds-after (MC_MOVE_INVOICE_FUNDS_AFTER)": options.moveInvoiceFundsAfter,

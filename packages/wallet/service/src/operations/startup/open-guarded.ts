@@ -29,6 +29,8 @@ export interface GuardedOptions extends ApiKeyOptions {
    * The URL of full-service's deposits webhook, which receives `{"accounts":["…"]}` whenever accounts receive funds.
    */
   readonly depositsWebhookUrl?: string;
+  /** @internal Whether to deliver no webhook events. */
+  readonly isOffline?: boolean;
   /** The clock, in milliseconds since the Unix epoch. */
   readonly clock?: Clock;
   readonly logger?: Logger;
@@ -57,6 +59,7 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
     apiKey,
     noApiKey,
     depositsWebhookUrl: accountsUrl,
+    isOffline = false,
     clock = wallClock,
     logger = silentLogger,
   } = options;
@@ -69,7 +72,8 @@ export async function openGuarded(options: GuardedOptions): Promise<Guarded> {
     approvals: approvalSource(guard.log),
     accounts: accountSource(engine),
   };
-  const webhooks = await Webhooks.open({ records: engine.records, sources, accountsUrl, clock, logger });
+  const { records } = engine;
+  const webhooks = await Webhooks.open({ records, sources, accountsUrl, isOffline, clock, logger });
   const closing = new AbortController();
   const watching = invoices.maintainWatches(logger, closing.signal);
   const close = async () => {

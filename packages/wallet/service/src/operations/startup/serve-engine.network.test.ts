@@ -1,3 +1,7 @@
+import { once } from "node:events";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
+import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { createLogger } from "@mobilecoin-ts/service";
@@ -10,7 +14,7 @@ import { ROUTES } from "../../api/rest/routes.ts";
 import type { WalletEngine } from "../../model/engine.ts";
 import { eventually } from "../../testing/eventually.ts";
 import { httpRequest } from "../../testing/http-request.ts";
-import { testEngine } from "../../testing/test-engine.ts";
+import { synced, testEngine } from "../../testing/test-engine.ts";
 import { openGuarded } from "./open-guarded.ts";
 import { type ServeOptions, serveEngine } from "./serve-engine.ts";
 
@@ -22,10 +26,11 @@ const NAMES = ROUTES.map(({ name }) => name);
 
 let closing: AsyncDisposableStack;
 let engine: WalletEngine;
+let network: MemoryLedger;
 
 beforeEach(async () => {
   closing = new AsyncDisposableStack();
-  const network = new MemoryLedger();
+  network = new MemoryLedger();
   network.fund(AccountKey.random().defaultSubaddress, [1n]);
   engine = closing.use(await testEngine({ network }));
 });
@@ -182,4 +187,24 @@ test("readiness needs no key, and HEAD ends even for an event stream", async () 
   ]) {
     expect(await httpRequest(page, { method: "HEAD", headers })).toEqual({ status: 200, text: "" });
   }
+});
+
+test("an offline service sends no webhook events, and an online one sends them later", async () => {
+  let events = 0;
+  const receiver = closing.use(createServer((_, response) => response.end(String(++events))));
+  await once(receiver.listen(0, "127.0.0.1"), "listening");
+  const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}/`;
+  const { mainAddress } = await engine.createAccount();
+  {
+    await using offline = await serveEngine(engine, { port: 0, apiKey: API_KEY, facts: { offline: true } });
+    const json = { url, topic: "deposits", allow_private: true };
+    expect((await httpRequest(`${offline.url}/webhooks`, { headers: KEY, json })).status).toBe(200);
+    network.fund(mainAddress, [1n]);
+    await synced(engine, network);
+    await setTimeout(300);
+  }
+  expect(events).toBe(0);
+
+  await serve({ apiKey: API_KEY });
+  await expect.poll(() => events).toBe(1);
 });

@@ -67,7 +67,8 @@ export async function serveEngine(
     );
     invoices.checkoutUrl = options.checkout.publicUrl?.replace(/\/+$/, "") ?? checkout.url;
   }
-  const guarded = parts.use(await openGuarded({ ...options, engine, logger, invoices }));
+  const isOffline = facts.offline ?? false;
+  const guarded = parts.use(await openGuarded({ ...options, engine, logger, invoices, isOffline }));
   const { guard, upgrades } = guarded;
   const shared = { guard, logger, ...known({ allowedOrigins, allowedHosts }) };
   const pages = { ...guarded.pages, ...statusPages(engine, metrics, logger, options) };

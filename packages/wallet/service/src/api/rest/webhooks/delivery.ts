@@ -19,6 +19,8 @@ export interface DeliveryOptions {
   readonly source: FeedSource;
   readonly stored: StoredValue<Progress>;
   readonly progress: Progress;
+  /** Whether to send nothing, and leave the progress unchanged. */
+  readonly isOffline: boolean;
   /** The clock, in milliseconds since the Unix epoch. */
   readonly clock: Clock;
   readonly logger: Logger;
@@ -52,7 +54,7 @@ export class Delivery {
       const at = Math.min(nextAttemptAt, now + MAX_BACKOFF_MS);
       this.#retry = { at, failingSince: Math.min(failingSince, now) };
     }
-    this.#ended = this.#run(this.#stopping.signal);
+    this.#ended = options.isOffline ? Promise.resolve() : this.#run(this.#stopping.signal);
   }
 
   get progress(): Progress {

@@ -30,6 +30,8 @@ export interface WebhooksOptions {
    * every start.
    */
   readonly accountsUrl?: string | undefined;
+  /** Whether to contact no receiver. The events then wait until the webhooks are opened without this option. */
+  readonly isOffline?: boolean;
   /** The clock, in milliseconds since the Unix epoch. */
   readonly clock?: Clock;
   readonly logger?: Logger;
@@ -57,7 +59,7 @@ export class Webhooks implements AsyncDisposable {
   #isClosed = false;
 
   private constructor(options: WebhooksOptions) {
-    this.#options = { clock: wallClock, logger: silentLogger, ...options };
+    this.#options = { isOffline: false, clock: wallClock, logger: silentLogger, ...options };
     this.#stored = new StoredValue(options.records, ["webhooks", "all"], list(storedWebhook));
     this.#storedHeaders = new StoredValue(options.records, ["webhooks", "headers"], storedHeaders);
   }
@@ -205,11 +207,13 @@ export class Webhooks implements AsyncDisposable {
   }
 
   #start(webhook: StoredWebhook, progress: Progress): void {
-    const { sources, clock, logger } = this.#options;
+    const { sources, isOffline, clock, logger } = this.#options;
+    if (isOffline)
+      logger.warn({ webhook: webhook.id }, "webhook events wait until the service runs without --offline");
     const source = sources[webhook.topic];
     const stored = this.#progressOf(webhook.id);
     const headers = this.#headers.get(webhook.id);
-    const delivery = new Delivery({ webhook, headers, source, stored, progress, clock, logger });
+    const delivery = new Delivery({ webhook, headers, source, stored, progress, isOffline, clock, logger });
     this.#deliveries.set(webhook.id, delivery);
   }
 
