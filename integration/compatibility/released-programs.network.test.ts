@@ -9,9 +9,7 @@ import { findTypeErrors, PROGRAMS_FILE, recordedProgramsSchema } from "../record
 import { PREVIOUS_RELEASE, readCompressedJson } from "./released.ts";
 
 /** The anchor of the upgrade step in docs/upgrading.md, by the page or example file whose program it breaks. */
-const EXCUSED: Readonly<Record<string, string>> = {
-  "packages/wallet/service/README.md": "programs-that-start-a-wallet-service",
-};
+const EXCUSED: Readonly<Record<string, string>> = {};
 
 const { runnable, sources, typeErrors } = recordedProgramsSchema.parse(
   readCompressedJson(PREVIOUS_RELEASE, PROGRAMS_FILE),
