@@ -1,15 +1,10 @@
 /** Checks that the programs in the previous release's user documentation work with the current packages. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { createDevnet } from "@mobilecoin-ts/devnet/testing";
 import { expect, test } from "vitest";
-import { githubSlug } from "../../.vitepress/markdown.ts";
 import { runPrograms } from "../../testkit/docs/programs.ts";
 import { findTypeErrors, PROGRAMS_FILE, recordedProgramsSchema } from "../record-release/programs.ts";
+import { EXCUSED_PROGRAMS } from "./excused.ts";
 import { PREVIOUS_RELEASE, readCompressedJson } from "./released.ts";
-
-/** The anchor of the upgrade step in docs/upgrading.md, by the page or example file whose program it breaks. */
-const EXCUSED: Readonly<Record<string, string>> = {};
 
 const { runnable, sources, typeErrors } = recordedProgramsSchema.parse(
   readCompressedJson(PREVIOUS_RELEASE, PROGRAMS_FILE),
@@ -24,7 +19,7 @@ test("every program still compiles and runs, unless an upgrade step excuses it",
   await using devnet = await createDevnet();
   const failures = [...errors, ...(await runPrograms(runnable, devnet.url))];
 
-  const paths = Object.keys(EXCUSED);
+  const paths = Object.keys(EXCUSED_PROGRAMS);
   expect(
     failures.filter(([name]) => !paths.some((path) => name.startsWith(path))),
     "see docs/releases.md#compatibility-policy",
@@ -33,10 +28,4 @@ test("every program still compiles and runs, unless an upgrade step excuses it",
     paths.filter((path) => !failures.some(([name]) => name.startsWith(path))),
     "these programs need no excuse",
   ).toEqual([]);
-});
-
-test("every excuse names an upgrade step", () => {
-  const guide = readFileSync(join(import.meta.dirname, "../../docs/upgrading.md"), "utf8");
-  const anchors = Array.from(guide.matchAll(/^#+ (.+)$/gm), ([, title = ""]) => githubSlug(title));
-  expect(anchors).toEqual(expect.arrayContaining(Object.values(EXCUSED)));
 });

@@ -171,7 +171,8 @@ async function useService(
     port: 0,
     noApiKey: true,
   };
-  await using service = await startWalletService({ ...options, network });
+  // A move would append a block that is not part of the scenario.
+  await using service = await startWalletService({ ...options, network, invoiceMoves: false });
   const { id } = await service.engine.importAccount({ accountKey });
   await readUntil(async () => service.engine.syncStatus.isSynced, Boolean);
   return await use(new ServiceClient(service.url), id);

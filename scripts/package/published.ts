@@ -15,7 +15,7 @@ export type PackageFiles = ReadonlyMap<string, string | Uint8Array>;
 export const BUILT_FOLDER = "lib";
 
 /** The combined package's directory of public entry points, within the built files. */
-export const ENTRIES_DIRECTORY = "entries";
+const ENTRIES_DIRECTORY = "entries";
 
 /** The directory of internal entry points. The manifest does not export it, so users cannot import them. */
 const INTERNAL_ENTRIES_DIRECTORY = "internal-entries";

@@ -1,16 +1,14 @@
 /** Loads modules into the project's own compiler, which resolves types on demand and checks nothing else. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { API, type Checker, type Symbol as TypeSymbol } from "typescript/unstable/sync";
+import { API } from "typescript/unstable/sync";
 
-export interface ModuleExport {
-  readonly symbol: TypeSymbol;
+interface ModuleExport {
   /** Whether the name exists at run time. A class that is exported with `export type` does not. */
   readonly isValue: boolean;
 }
 
 export interface TypeProgram extends Disposable {
-  readonly checker: Checker;
   /** Returns the exports of one of the program's modules, by name. Throws if the file was not loaded. */
   listExports(file: string): ReadonlyMap<string, ModuleExport>;
 }
@@ -33,7 +31,6 @@ export function openTypeProgram(root: string, files: readonly string[]): TypePro
   const { checker, program } = project;
   const owned = resources.move();
   return {
-    checker,
     listExports(file) {
       const source = program.getSourceFile(file);
       const module = source && checker.getSymbolAtLocation(source);
@@ -41,9 +38,7 @@ export function openTypeProgram(root: string, files: readonly string[]): TypePro
       if (module === undefined || namespace === undefined) throw new Error(`${file} is not a loaded module`);
       const values = new Set(checker.getPropertiesOfType(namespace).map(({ name }) => name));
       return new Map(
-        checker
-          .getExportsOfModule(module)
-          .map((symbol) => [symbol.name, { symbol, isValue: values.has(symbol.name) }]),
+        checker.getExportsOfModule(module).map(({ name }) => [name, { isValue: values.has(name) }]),
       );
     },
     [Symbol.dispose]: () => owned.dispose(),

@@ -1,0 +1,12 @@
+/** The deliberate breaks since the previous release. Each value is the anchor of its step in docs/upgrading.md. */
+
+/** The programs that no longer work, by the path of their page or example file. */
+export const EXCUSED_PROGRAMS: Readonly<Record<string, string>> = {};
+
+/** The incompatible changes to the wallet service's routes, as `findOpenApiBreaks` reports them. */
+export const EXCUSED_ROUTES: Readonly<Record<string, string>> = {
+  "POST /keys body.scopes: lower maxItems": "wallet-services",
+  "POST /keys body.allowed_addresses: lower maxItems": "wallet-services",
+  "POST /keys/change body.settings.scopes: lower maxItems": "wallet-services",
+  "POST /keys/change body.settings.allowed_addresses: lower maxItems": "wallet-services",
+};
