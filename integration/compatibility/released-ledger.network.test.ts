@@ -18,6 +18,11 @@ import { describeReleases } from "./released.ts";
  */
 const sharedRuns = new Map<string, ReturnType<typeof runScenario>>();
 
+/** The outputs that a wallet finds by their memos, by scenario. Releases before 0.12 recorded no such outputs. */
+const FOUND_BY_MEMO: Readonly<Record<string, readonly string[]>> = {
+  "an invoice and its payment": ["ann/8171102710863339584: 1000000000000 of token 0"],
+};
+
 describeReleases(
   "on-chain formats",
   (released) => {
@@ -44,7 +49,8 @@ describeReleases(
         test("is recognized in the release's blocks, and not repeated", async () => {
           const now = await runScenario(scenario, [...funding, ...prepared, ...written], input);
           expect([now.result, now.written]).toEqual([result, []]);
-          expect(await listUnspent(now.ledger)).toEqual(unspent);
+          const missed = (FOUND_BY_MEMO[name] ?? []).filter((output) => !unspent.includes(output));
+          expect(await listUnspent(now.ledger)).toEqual([...unspent, ...missed].sort());
         });
       });
     }

@@ -128,7 +128,7 @@ export class AccountTool {
     const account = await store.add(name, keyFile, { firstBlock }, isEncrypted);
     if (keyFile !== imported) {
       this.#scope.terminal.err.write(
-        "note: this account finds only payments to its Fog address; if the phrase comes from a wallet without Fog, import it with --no-fog\n",
+        "note: this account finds only payments to its Fog address; if the phrase comes from a wallet without Fog, import it with --no-fog; to see unmoved invoice funds too, add --no-fog to account balance\n",
       );
     }
     return account;

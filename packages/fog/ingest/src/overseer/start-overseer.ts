@@ -13,7 +13,7 @@ import {
   startHttpPages,
   textAnswer,
 } from "@mobilecoin-ts/service";
-import { guardAdminPages } from "@mobilecoin-ts/service/internal";
+import { guardAdminPages, NO_ADMIN_TOKEN } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { IngestClient } from "../client/ingest-client.ts";
@@ -44,9 +44,11 @@ export async function startOverseer(options: OverseerServerOptions): Promise<Htt
   const { metrics = new MetricsRegistry() } = options;
   await using parts = new AsyncDisposableStack();
   const stopping = new AbortController();
+  // A server that requires a token rejects this placeholder at the first poll, instead of during a failover.
+  const sentToken = adminToken === undefined || adminToken === NO_ADMIN_TOKEN ? "none" : adminToken;
   const clients = (retrySeconds: number) =>
     options.ingestClusterUris.map((uri) =>
-      parts.use(new IngestClient(uri, { retrySeconds, adminToken, signal: stopping.signal })),
+      parts.use(new IngestClient(uri, { retrySeconds, adminToken: sentToken, signal: stopping.signal })),
     );
   const overseer = new Overseer({
     servers: clients(10),

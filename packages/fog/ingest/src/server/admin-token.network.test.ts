@@ -76,6 +76,27 @@ test.each([
   expect((await two.client.status()).peers).toHaveLength(2);
 });
 
+test.each([undefined, "off"])(
+  "an overseer with the token %s reports a server that requires one",
+  async (own) => {
+    await using cluster = await TestCluster.create();
+    await using one = await cluster.start("one", { adminToken });
+    await one.client.activate();
+    await using overseer = await startOverseer({
+      host: "127.0.0.1",
+      port: 0,
+      database: cluster.database,
+      ingestClusterUris: [one.server.clientUri],
+      adminToken: own,
+      intervalMs: 20,
+    });
+    await fetch(`${overseer.url}enable`, { method: "POST" });
+    await expect
+      .poll(async () => (await fetch(`${overseer.url}metrics`)).text())
+      .toMatch(/op="unresponsive_node_count"\} [1-9]/);
+  },
+);
+
 test("a rotation without the token stops before it retires the key", async () => {
   await using cluster = await TestCluster.create();
   await using old = await cluster.start("old", { adminToken, pubkeyExpiryWindow: 2n });
