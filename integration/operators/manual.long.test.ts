@@ -321,7 +321,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
       commands.replaceAll("/srv/wallet", "phone").replaceAll("/srv/", ""),
     );
     const restored = await startServer(
-      "MC_PASSWORD=practice mobilecoin wallet-service --network wallets.json --wallet-db restored --listen-port 4672 --no-mobilecoind --no-api-key --no-move-invoice-funds",
+      "MC_PASSWORD=practice mobilecoin wallet-service --network wallets.json --wallet-db restored --listen-port 4672 --no-mobilecoind --no-api-key --no-verify-blocks",
     );
     await waitForBalance(4672);
     restored.close();

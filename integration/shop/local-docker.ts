@@ -3,7 +3,7 @@
  * and with their volumes in `$HOME`. The servers stay in the caller's process group, and stop with it.
  */
 import { spawn, spawnSync } from "node:child_process";
-import { mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { z } from "zod";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
@@ -44,12 +44,23 @@ function runInWallet([program = "", ...args]: readonly string[], stdio: "inherit
   return spawnSync(program, args.map(localize), { ...createOptions(wallet), stdio }).status ?? 1;
 }
 
-/** Starts a server, and waits until it is ready. Throws with its log if it exits. */
+/**
+ * Starts a server, and waits until it is ready. As in Compose, a running one is replaced only if its settings have
+ * changed, or with `--force-recreate`. Throws with its log if it exits.
+ */
 async function startServer(
   service: typeof proxy,
   [program = "", ...args]: readonly string[],
   isReady: (log: string) => boolean,
 ): Promise<void> {
+  const settingsFile = join(HOME, `${program}.json`);
+  const settings = JSON.stringify(service);
+  if (existsSync(settingsFile)) {
+    if (readFileSync(settingsFile, "utf8") === settings && !process.argv.includes("--force-recreate")) return;
+    await stopServer(program);
+  }
+  writeFileSync(settingsFile, settings);
+
   const path = join(HOME, `${program}.log`);
   const file = openSync(path, "w");
   const child = spawn(program, args.map(localize), {
@@ -100,7 +111,6 @@ const ENTRY_POINTS = {
 const args = process.argv.slice(2);
 const line = args.join(" ");
 if (/^compose up --detach --wait( --force-recreate)?$/.test(line)) {
-  if (args.includes("--force-recreate")) await Promise.all(["mobilecoin", "caddy"].map(stopServer));
   const isHealthy = () => runInWallet(wallet.healthcheck.test.slice(1), "ignore") === 0;
   await Promise.all([
     startServer(wallet, ["mobilecoin", ...wallet.command], isHealthy),

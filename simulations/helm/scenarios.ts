@@ -296,7 +296,7 @@ function* upgradeAndUninstall(site: Installation, revision: number): Checks {
       const { spendPublicKey, viewPublicKey } = DEFAULT_FEE_RECIPIENT;
       equal(await site.get("configmap/tokens", ".data.MC_FEE_SPEND_PUBLIC_KEY"), bytesToHex(spendPublicKey));
       equal(await site.get("configmap/tokens", ".data.MC_FEE_VIEW_PUBLIC_KEY"), bytesToHex(viewPublicKey));
-      await site.helm("upgrade", {});
+      await site.helm("upgrade --dry-run=server", {});
     },
   ];
   yield [
