@@ -52,6 +52,17 @@ export function* install(site: Installation): Checks {
       deepEqual(await listClasses(site), ["gp3"]);
     },
   ];
+  yield [
+    "helm upgrade rejects a tokens ConfigMap without fee keys, and prints a command that adds the default ones",
+    async () => {
+      await site.kubectl("create configmap tokens --from-literal tokens.json={}");
+      await site.applyRequestedPatch({});
+      const { spendPublicKey, viewPublicKey } = DEFAULT_FEE_RECIPIENT;
+      equal(await site.get("configmap/tokens", ".data.MC_FEE_SPEND_PUBLIC_KEY"), bytesToHex(spendPublicKey));
+      equal(await site.get("configmap/tokens", ".data.MC_FEE_VIEW_PUBLIC_KEY"), bytesToHex(viewPublicKey));
+      await site.helm("upgrade --dry-run=server", {});
+    },
+  ];
   yield* upgradeAndUninstall(site, 1);
   yield [
     "a second installation reuses the volumes",
@@ -288,17 +299,6 @@ function* upgradeAndUninstall(site: Installation, revision: number): Checks {
       // This is the installed size in another unit.
       consensus: { disk: "524288Mi" },
     });
-  yield [
-    "helm upgrade rejects a tokens ConfigMap without fee keys, and prints a command that adds the default ones",
-    async () => {
-      await site.kubectl("create configmap tokens --from-literal tokens.json={}");
-      await site.applyRequestedPatch({});
-      const { spendPublicKey, viewPublicKey } = DEFAULT_FEE_RECIPIENT;
-      equal(await site.get("configmap/tokens", ".data.MC_FEE_SPEND_PUBLIC_KEY"), bytesToHex(spendPublicKey));
-      equal(await site.get("configmap/tokens", ".data.MC_FEE_VIEW_PUBLIC_KEY"), bytesToHex(viewPublicKey));
-      await site.helm("upgrade --dry-run=server", {});
-    },
-  ];
   yield [
     "helm upgrade rejects an implicit change of ingest's image",
     () => rejects(site.helm("upgrade", { image: NEXT_IMAGE }), /would lose its ingress key/),

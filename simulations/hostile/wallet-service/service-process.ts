@@ -21,7 +21,7 @@ const service = await startWalletService({
     host,
     port: Number(port),
   },
-  ...(apiKey === undefined ? {} : { apiKey }),
+  ...(apiKey === undefined ? { noApiKey: true } : { apiKey }),
   mobilecoind: { host, port: Number(grpcPort), kind: "mobilecoind" },
   mobilecoindJson: { host, port: Number(gatewayPort) },
   logger: createLogger({ name: "wallet-service" }),
