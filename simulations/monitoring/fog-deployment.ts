@@ -100,11 +100,16 @@ export class FogDeployment implements AsyncDisposable {
   async shard(boundary: bigint): Promise<void> {
     const ranges = [`0-${boundary}`, `${boundary}-${LAST_RANGE_END}`];
     const services = [
-      { name: "view", store: "fog-view-store", source: "" },
-      { name: "ledger", store: "key-image-store", source: SYNCED_LEDGER },
+      { name: "view", store: "fog-view-store", source: "", routerFlags: "" },
+      {
+        name: "ledger",
+        store: "key-image-store",
+        source: SYNCED_LEDGER,
+        routerFlags: "--oblivious-outputs off",
+      },
     ];
     await Promise.all(
-      services.map(async ({ name, store, source }) => {
+      services.map(async ({ name, store, source, routerFlags }) => {
         const uris = await Promise.all(
           ranges.map(async (range, i) => {
             const storeName = `${name}-store${i + 1}`;
@@ -119,7 +124,10 @@ export class FogDeployment implements AsyncDisposable {
         await this.findComponent(name).kill();
         this.#servers.delete(name);
         const listen = this.#listen(name, `fog-${name}`);
-        await this.#start(`${name}-router`, `fog-${name}-router ${listen} --shard-uris '${uris}' ${source}`);
+        await this.#start(
+          `${name}-router`,
+          `fog-${name}-router ${listen} --shard-uris '${uris}' ${source} ${routerFlags}`,
+        );
       }),
     );
   }
