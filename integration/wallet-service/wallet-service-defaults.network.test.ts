@@ -48,7 +48,7 @@ async function startService(...flags: readonly string[]) {
   return { ...running, post, call };
 }
 
-test("a service verifies blocks and moves invoice funds, unless it is told not to", async () => {
+test("a service verifies blocks and moves invoice funds, unless the operator opts out", async () => {
   const amount = { value: "2000000000000", token_id: "0" };
   let account = { account_id: "" };
   const readStatus = (service: Awaited<ReturnType<typeof startService>>) =>
