@@ -187,8 +187,7 @@ function waitFor<T>({ clock, logger, shutdown }: Context, request: () => Promise
         warnAt = clock.now() + WARNING_INTERVAL_MS;
         logger.warn(
           { err },
-          "cannot check the stored history until blocks are available, so the service is not listening yet; retrying. " +
-            "Check the connection to the nodes and archives, or name a working archive with --verify-blocks --tx-source-url URL",
+          "cannot check the stored history until blocks are available, so the service is not listening yet; retrying. Check the connection to the nodes and archives, or name a working archive with --verify-blocks --tx-source-url URL",
         );
       }
       return true;
