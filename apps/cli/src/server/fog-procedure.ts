@@ -1,5 +1,6 @@
 import type { Procedure } from "@mobilecoin-ts/fog-ingest/internal";
-import { createLogger, readAdminToken } from "@mobilecoin-ts/service";
+import { createLogger } from "@mobilecoin-ts/service";
+import { readAdminToken } from "@mobilecoin-ts/service/internal";
 import type { ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import { CliError } from "../core/cli-error.ts";

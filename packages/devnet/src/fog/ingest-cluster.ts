@@ -6,7 +6,8 @@ import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import { IngestError, type IngestServer } from "@mobilecoin-ts/fog-ingest";
 import { IngestSlots } from "@mobilecoin-ts/fog-site/internal/keys";
 import type { IngressKeyRecord, RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { type Logger, type MetricsRegistry, readAdminToken, type Sleep, sleep } from "@mobilecoin-ts/service";
+import { type Logger, type MetricsRegistry, type Sleep, sleep } from "@mobilecoin-ts/service";
+import { readAdminToken } from "@mobilecoin-ts/service/internal";
 
 export interface IngestClusterOptions {
   /** The directory that holds one state file per server. */

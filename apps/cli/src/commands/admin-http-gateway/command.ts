@@ -31,9 +31,8 @@ export function addAdminGatewayCommand(program: Command, { terminal }: CommandCo
         .makeOptionMandatory(),
     )
     .action(async ({ listenHost: host, listenPort: port, adminUri }: GatewayOptions, command: Command) => {
-      const { adminTransport, gracefulRun, readAdminToken, startAdminHttpGateway } = await import(
-        "@mobilecoin-ts/service"
-      );
+      const { adminTransport, readAdminToken } = await import("@mobilecoin-ts/service/internal");
+      const { gracefulRun, startAdminHttpGateway } = await import("@mobilecoin-ts/service");
       const { ServiceUri } = await import("@mobilecoin-ts/wire");
       const readUri = () => {
         try {

@@ -1,7 +1,6 @@
 import { createServer } from "node:net";
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { readAdminToken } from "@mobilecoin-ts/service";
-import { requireAdminToken } from "@mobilecoin-ts/service/internal";
+import { readAdminToken, requireAdminToken } from "@mobilecoin-ts/service/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command, Option } from "commander";
 import { userPath } from "../../core/user-path.ts";

@@ -170,7 +170,7 @@ async function callIngestServer<T>(
   call: (client: IngestClient) => Promise<T>,
 ): Promise<T> {
   const { IngestClient } = await import("@mobilecoin-ts/fog-ingest/client");
-  const { readAdminToken } = await import("@mobilecoin-ts/service/client");
+  const { readAdminToken } = await import("@mobilecoin-ts/service/internal");
   const { uri, retrySeconds = 10 }: ConnectionOptions = { ...command.opts(), ...tool.opts() };
   if (uri === undefined) {
     throw new CliError("no ingest server was specified", {

@@ -1,5 +1,4 @@
-import { readAdminToken } from "@mobilecoin-ts/service";
-import { requireAdminToken } from "@mobilecoin-ts/service/internal";
+import { readAdminToken, requireAdminToken } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";

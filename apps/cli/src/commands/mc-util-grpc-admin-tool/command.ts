@@ -1,5 +1,5 @@
 import { createClient } from "@connectrpc/connect";
-import { adminTransport, readAdminToken } from "@mobilecoin-ts/service";
+import { adminTransport, readAdminToken } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import type { Command } from "commander";

@@ -3,7 +3,6 @@
 export { retry } from "../run/retry.ts";
 export { onStopSignal, type SignalSource } from "../run/stop-signals.ts";
 export { getActiveProxy, requireNoProxyBypass } from "./active-proxy.ts";
-export { adminTransport, readAdminToken } from "./admin-transport.ts";
 export {
   type ClientCredentials,
   type TokenCredentialsOptions,
