@@ -1,4 +1,6 @@
 /** The model of `Pipeline`, `Tracker` and `cancelPayment`: the calls that an application makes, and their results. */
+
+import { runSpendingCall } from "../../packages/wallet/sdk/src/payments/calls/spending-call.ts";
 import { requireSent } from "../../packages/wallet/sdk/src/payments/cancel.ts";
 import {
   findOutcome,
@@ -17,7 +19,6 @@ import {
 import { readOutcome } from "../../packages/wallet/sdk/src/payments/model/outcome.ts";
 import { UNKNOWN_TERMS } from "../../packages/wallet/sdk/src/payments/model/terms.ts";
 import type { Intent } from "../../packages/wallet/sdk/src/payments/plan/intent.ts";
-import { runSpendingCall } from "../../packages/wallet/sdk/src/payments/spending-call.ts";
 import {
   isStale,
   isWithdrawnElsewhere,

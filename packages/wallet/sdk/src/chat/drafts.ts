@@ -7,6 +7,8 @@
  */
 import { addressesEqual } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { readSavedCall } from "../payments/calls/saved-calls.ts";
+import { findCancellation } from "../payments/calls/saved-cancellations.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { readSyncedKey } from "../payments/evidence/synced-key.ts";
 import { isCancelled, type PaymentRecord } from "../payments/journal/state.ts";
@@ -14,8 +16,6 @@ import { decideOutcome } from "../payments/key-outcome.ts";
 import { readKeyRejection } from "../payments/model/key-errors.ts";
 import type { PaymentTerms } from "../payments/model/terms.ts";
 import { paidOutputsOf, receiptsOf } from "../payments/receipts.ts";
-import { readSavedCall } from "../payments/saved-calls.ts";
-import { findCancellation } from "../payments/saved-cancellations.ts";
 import { describeProgress } from "../payments/status.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { findDraft, updateDraft } from "./draft-records.ts";

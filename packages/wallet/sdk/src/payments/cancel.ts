@@ -10,6 +10,7 @@ import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { withChangeIndex } from "../account/subaddresses/change-index.ts";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { endCancellation, findCancellation, saveCancellation } from "./calls/saved-cancellations.ts";
 import type { PaymentContext } from "./context.ts";
 import { KeyEvidence, type KeyState } from "./evidence/key-evidence.ts";
 import { isCancelled, isOpen, type PaymentRecord } from "./journal/state.ts";
@@ -20,7 +21,6 @@ import type { WaitOptions } from "./model/prepared-payment.ts";
 import { cancellationIdOf, cancellationTermsOf, dependsOnKey } from "./model/terms.ts";
 import type { PayOptions } from "./payee.ts";
 import { historyMemos, type Intent } from "./plan/intent.ts";
-import { endCancellation, findCancellation, saveCancellation } from "./saved-cancellations.ts";
 import { blockIndexOf } from "./submit/result.ts";
 
 export interface CancelOptions extends Pick<PayOptions, "maxFee" | "authorize">, WaitOptions {

@@ -2,10 +2,10 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { AccountSource } from "../account/account-source.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
+import type { SpendingCall } from "./calls/spending-call.ts";
 import type { WaitOptions } from "./model/prepared-payment.ts";
 import type { Payment, PaymentOwner } from "./payment.ts";
 import type { Intent } from "./plan/intent.ts";
-import type { SpendingCall } from "./spending-call.ts";
 
 /** The wallet internals shared by merges, gifts, swaps and offline signing. */
 export interface PaymentContext extends PaymentOwner {

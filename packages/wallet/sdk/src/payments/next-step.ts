@@ -1,6 +1,6 @@
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { findCancellation } from "./calls/saved-cancellations.ts";
 import type { PaymentContext } from "./context.ts";
-import { findCancellation } from "./saved-cancellations.ts";
 
 /** A step that a payment needs, and that the wallet does not take automatically. */
 export type NextStep = "resumeCancellation" | "approveFee";

@@ -6,6 +6,7 @@ import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import { runSpendingCall } from "./calls/spending-call.ts";
 import type { AttemptSummary } from "./journal/attempt.ts";
 import { findAttemptState } from "./journal/payment-keys-index.ts";
 import { outputsOf, type PaymentSummary, requireSameTerms } from "./journal/state.ts";
@@ -16,7 +17,6 @@ import type { PaymentTerms } from "./model/terms.ts";
 import type { Pipeline } from "./pipeline.ts";
 import { type PaidOutput, type PaymentReceipt, paidOutputsOf, receiptsOf } from "./receipts.ts";
 import { signingRequestOf } from "./signer-files.ts";
-import { runSpendingCall } from "./spending-call.ts";
 import { describeProgress, type PaymentStatus } from "./status.ts";
 import { blockIndexOf } from "./submit/result.ts";
 

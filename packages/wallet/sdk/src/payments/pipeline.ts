@@ -3,7 +3,8 @@ import type { SyncOptions } from "../account/account-source.ts";
 import { SdkError } from "../error.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { findCallRecord } from "./call-records.ts";
+import { findCallRecord } from "./calls/call-records.ts";
+import { runStoppable } from "./calls/stoppable-call.ts";
 import { LedgerReader } from "./evidence/ledger-reader.ts";
 import { SeriesLocks } from "./evidence/series.ts";
 import { Settler } from "./evidence/settler.ts";
@@ -44,7 +45,6 @@ import { Drafter } from "./plan/drafter.ts";
 import { hasRequestedMemos, type Intent } from "./plan/intent.ts";
 import { type Earmarks, Planner, requireAcceptableFee } from "./plan/planner.ts";
 import { Reservations } from "./plan/reservations.ts";
-import { runStoppable } from "./stoppable-call.ts";
 import { hasOtherOptions, requestsReplacement } from "./submit/replacement.ts";
 import {
   hasFinished,

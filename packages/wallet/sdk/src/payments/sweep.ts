@@ -10,6 +10,7 @@ import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { runStoppable } from "./calls/stoppable-call.ts";
 import type { PaymentContext } from "./context.ts";
 import { liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
 import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.ts";
@@ -25,7 +26,6 @@ import { requireRingMembers } from "./plan/mixins.ts";
 import { planSweep } from "./plan/output-planner.ts";
 import { requireAcceptableFee } from "./plan/planner.ts";
 import { createQuote, type Quote } from "./quote.ts";
-import { runStoppable } from "./stoppable-call.ts";
 import { readSweepFunds } from "./sweep-funds.ts";
 import { findSweep, storeSweep } from "./sweep-records.ts";
 

@@ -6,8 +6,10 @@ import {
   type RepeatQuery,
   readPossibleRepeats,
 } from "../history/read-possible-repeats.ts";
-import { callListener } from "../payments/call-listener.ts";
-import { findReplacement } from "../payments/call-order.ts";
+import { callListener } from "../payments/calls/call-listener.ts";
+import { findReplacement } from "../payments/calls/call-order.ts";
+import { readSavedCall, type SavedCall } from "../payments/calls/saved-calls.ts";
+import { listCancellations } from "../payments/calls/saved-cancellations.ts";
 import type { KeyState } from "../payments/evidence/key-evidence.ts";
 import { KeyEvidence } from "../payments/evidence/key-evidence.ts";
 import { readSyncedKey } from "../payments/evidence/synced-key.ts";
@@ -21,8 +23,6 @@ import type { UnsignedPayment } from "../payments/model/unsigned-payment.ts";
 import { findNextStep, type NextStep } from "../payments/next-step.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
 import type { Payment, PaymentAttempt } from "../payments/payment.ts";
-import { readSavedCall, type SavedCall } from "../payments/saved-calls.ts";
-import { listCancellations } from "../payments/saved-cancellations.ts";
 import { AccountMethods } from "./account-methods.ts";
 import type { WalletCore } from "./wallet-core.ts";
 

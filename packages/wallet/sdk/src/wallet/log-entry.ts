@@ -1,5 +1,5 @@
 import type { RequestEntry } from "../network/request-entry.ts";
-import { callListener } from "../payments/call-listener.ts";
+import { callListener } from "../payments/calls/call-listener.ts";
 import type { PaymentPurpose } from "../payments/model/terms.ts";
 import type { PaymentStatus } from "../payments/status.ts";
 

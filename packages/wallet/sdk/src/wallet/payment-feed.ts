@@ -1,6 +1,6 @@
 import type { AccountSource } from "../account/account-source.ts";
 import type { AccountOutput } from "../account/state/owned-outputs.ts";
-import { callListener } from "../payments/call-listener.ts";
+import { callListener } from "../payments/calls/call-listener.ts";
 import type { Journal } from "../payments/journal/journal.ts";
 import type { PaymentRecord } from "../payments/journal/state.ts";
 import type { PreparedPayment } from "../payments/model/prepared-payment.ts";

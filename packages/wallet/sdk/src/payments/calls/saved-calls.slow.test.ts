@@ -1,12 +1,12 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test, vi } from "vitest";
-import { SdkError } from "../error.ts";
-import { describeError } from "../failures/describe-error.ts";
-import { memoryStore } from "../store/memory-store.ts";
-import { SealedStore } from "../store/sealed-store.ts";
-import type { MemoryLedger } from "../testing/memory-ledger.ts";
-import { ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
-import { Journal } from "./journal/journal.ts";
+import { SdkError } from "../../error.ts";
+import { describeError } from "../../failures/describe-error.ts";
+import { memoryStore } from "../../store/memory-store.ts";
+import { SealedStore } from "../../store/sealed-store.ts";
+import type { MemoryLedger } from "../../testing/memory-ledger.ts";
+import { ledgerOfStrangers, MOB, walletOf } from "../../testing/people.ts";
+import { Journal } from "../journal/journal.ts";
 
 const payer = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };

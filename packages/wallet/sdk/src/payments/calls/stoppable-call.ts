@@ -1,7 +1,7 @@
-import type { Journal } from "./journal/journal.ts";
-import { explainStop } from "./journal/state.ts";
-import { isKeyError } from "./model/key-errors.ts";
-import type { RepeatOptions } from "./model/terms.ts";
+import type { Journal } from "../journal/journal.ts";
+import { explainStop } from "../journal/state.ts";
+import { isKeyError } from "../model/key-errors.ts";
+import type { RepeatOptions } from "../model/terms.ts";
 
 /** A call that may build or send a payment. */
 export interface StoppableCall extends RepeatOptions {

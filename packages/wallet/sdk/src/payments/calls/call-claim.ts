@@ -4,13 +4,13 @@
  * it stores a transaction. A call that was suspended therefore never sends a payment that was shown as unpaid.
  */
 import { wallClock } from "@mobilecoin-ts/runtime";
-import { SdkError } from "../error.ts";
-import type { WalletRecords } from "../store/wallet-records.ts";
+import { SdkError } from "../../error.ts";
+import type { WalletRecords } from "../../store/wallet-records.ts";
+import { keyReused } from "../model/errors.ts";
+import { isReusedInLedger, readKeyRejection } from "../model/key-errors.ts";
+import { canonicalTerms, type NamedTerms } from "../model/terms.ts";
+import { LEASE_MS } from "../submit/leases.ts";
 import { type CallLease, type CallRecord, updateCallRecord } from "./call-records.ts";
-import { keyReused } from "./model/errors.ts";
-import { isReusedInLedger, readKeyRejection } from "./model/key-errors.ts";
-import { canonicalTerms, type NamedTerms } from "./model/terms.ts";
-import { LEASE_MS } from "./submit/leases.ts";
 
 function readTime(): bigint {
   return BigInt(Math.floor(wallClock.now()));

@@ -1,11 +1,11 @@
-import { isCodedError } from "../error.ts";
-import type { Journal } from "./journal/journal.ts";
-import { decideOutcome } from "./key-outcome.ts";
-import { sweepKeyReused } from "./model/errors.ts";
-import { isReusedInLedger, readKeyRejection } from "./model/key-errors.ts";
-import { attachOutcome, type ErrorOutcome, findStatedOutcome, withOutcome } from "./model/outcome.ts";
-import { describeProgress } from "./status.ts";
-import type { Tracker } from "./submit/tracker.ts";
+import { isCodedError } from "../../error.ts";
+import type { Journal } from "../journal/journal.ts";
+import { decideOutcome } from "../key-outcome.ts";
+import { sweepKeyReused } from "../model/errors.ts";
+import { isReusedInLedger, readKeyRejection } from "../model/key-errors.ts";
+import { attachOutcome, type ErrorOutcome, findStatedOutcome, withOutcome } from "../model/outcome.ts";
+import { describeProgress } from "../status.ts";
+import type { Tracker } from "../submit/tracker.ts";
 
 /** The payment of a spending call. */
 export interface SpendingCall {

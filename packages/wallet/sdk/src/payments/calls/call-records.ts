@@ -1,7 +1,7 @@
 import { publicAddressCodec } from "@mobilecoin-ts/account";
 import { f, message } from "@mobilecoin-ts/wire";
-import type { WalletRecords } from "../store/wallet-records.ts";
-import type { PaymentTerms } from "./model/terms.ts";
+import type { WalletRecords } from "../../store/wallet-records.ts";
+import type { PaymentTerms } from "../model/terms.ts";
 
 type Integers<Name extends string> = Readonly<Record<Name, bigint | undefined>>;
 

@@ -4,14 +4,14 @@
  * and a retry overwrites its call's time.
  */
 import { f, message } from "@mobilecoin-ts/wire";
-import { SdkError } from "../error.ts";
-import type { WalletRecords } from "../store/wallet-records.ts";
+import { SdkError } from "../../error.ts";
+import type { WalletRecords } from "../../store/wallet-records.ts";
+import type { PaymentContext } from "../context.ts";
+import { readRequestId } from "../journal/request-id.ts";
+import { findOutcome } from "../journal/state.ts";
+import { canonicalTerms } from "../model/terms.ts";
+import type { Intent } from "../plan/intent.ts";
 import { type CallRecord, findCallRecord, listCallRecords } from "./call-records.ts";
-import type { PaymentContext } from "./context.ts";
-import { readRequestId } from "./journal/request-id.ts";
-import { findOutcome } from "./journal/state.ts";
-import { canonicalTerms } from "./model/terms.ts";
-import type { Intent } from "./plan/intent.ts";
 
 /** The record kind. The record's id is the result of `identifyRequest`. */
 const ORDER = "payment call order";

@@ -4,25 +4,25 @@
  */
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { pause } from "@mobilecoin-ts/runtime";
-import { SdkError } from "../error.ts";
-import type { WalletRecords } from "../store/wallet-records.ts";
+import { SdkError } from "../../error.ts";
+import type { WalletRecords } from "../../store/wallet-records.ts";
+import type { PaymentContext } from "../context.ts";
+import { findOutcome, isStoppedFor, type PaymentState, requireNotStopped } from "../journal/state.ts";
+import { mergeSteps } from "../merge.ts";
+import { readValue } from "../model/arguments.ts";
+import { keyCancelled, keyReused } from "../model/errors.ts";
+import type { WaitOptions } from "../model/prepared-payment.ts";
+import { canonicalTerms, payeesOf, type RepeatOptions } from "../model/terms.ts";
+import type { Payee, PayOptions } from "../payee.ts";
+import { Payment } from "../payment.ts";
+import type { Intent } from "../plan/intent.ts";
+import { RENEWAL_MS } from "../submit/leases.ts";
 import { CallClaim, expireLeases } from "./call-claim.ts";
 import { callListener } from "./call-listener.ts";
 import { findReplacement, recordRequest } from "./call-order.ts";
 import { type CallOptions, type CallRecord, findCallRecord } from "./call-records.ts";
-import type { PaymentContext } from "./context.ts";
-import { findOutcome, isStoppedFor, type PaymentState, requireNotStopped } from "./journal/state.ts";
-import { mergeSteps } from "./merge.ts";
-import { readValue } from "./model/arguments.ts";
-import { keyCancelled, keyReused } from "./model/errors.ts";
-import type { WaitOptions } from "./model/prepared-payment.ts";
-import { canonicalTerms, payeesOf, type RepeatOptions } from "./model/terms.ts";
-import type { Payee, PayOptions } from "./payee.ts";
-import { Payment } from "./payment.ts";
-import type { Intent } from "./plan/intent.ts";
 import { endCancellation } from "./saved-cancellations.ts";
 import { runStoppable } from "./stoppable-call.ts";
-import { RENEWAL_MS } from "./submit/leases.ts";
 
 export interface SavedCall {
   /** The key's payment. If the journal has none, it is derived from the call, and has no transaction. */

@@ -3,9 +3,9 @@
  * belongs to one stop: a later stop or a new request ends it. The wallet never sends a saved cancellation automatically.
  */
 import { f, message } from "@mobilecoin-ts/wire";
-import type { WalletRecords } from "../store/wallet-records.ts";
-import type { Journal } from "./journal/journal.ts";
-import { isCancelled, type PaymentSummary } from "./journal/state.ts";
+import type { WalletRecords } from "../../store/wallet-records.ts";
+import type { Journal } from "../journal/journal.ts";
+import { isCancelled, type PaymentSummary } from "../journal/state.ts";
 
 interface SavedCancellation {
   /** The payment's `discards` after the stop, or 0 if the approval has ended. */
