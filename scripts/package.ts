@@ -1,33 +1,20 @@
 /**
- * `npm run package` writes tarballs to `dist/`: the combined `mobilecoin-ts` package, the self-contained client package
- * and the other scoped packages. npm runs this script with `--prepare` before packing the repository, including for
- * installs from git. That mode only builds `lib/`. The release workflow passes `--repository URL`, which prepares the
- * combined and client packages for npm, and marks the others as private, because they depend on unpublished names.
+ * `npm run package` writes two tarballs to `dist/`: the combined `mobilecoin-ts` package and the self-contained client
+ * package. npm runs this script with `--prepare` before packing the repository, including for installs from git. That
+ * mode only builds `lib/`. The release workflow passes `--repository URL`, which prepares both packages for npm.
  */
 import { spawnSync } from "node:child_process";
 import { cpSync, globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { buildClientPackage, CLIENT } from "./package/client.ts";
+import { buildClientPackage, CLIENT, findClient } from "./package/client.ts";
 import { compileWorkspace } from "./package/compile.ts";
 import { collectDocumentation } from "./package/documentation.ts";
 import { LOCK_FILE, readLockfile, selectLockedPackages } from "./package/locked-dependencies.ts";
-import {
-  COMMANDS_FOLDER,
-  packedManifest,
-  packedRootManifest,
-  updateRootManifest,
-  writeJson,
-} from "./package/manifests.ts";
+import { COMMANDS_FOLDER, packedRootManifest, updateRootManifest, writeJson } from "./package/manifests.ts";
 import { bundlePrograms } from "./package/programs.ts";
-import {
-  BUILT_FOLDER,
-  combinedPackageFiles,
-  namesNodeTypes,
-  type PackageFiles,
-  scopedPackageFiles,
-} from "./package/published.ts";
+import { BUILT_FOLDER, combinedPackageFiles, type PackageFiles } from "./package/published.ts";
 import { createReleaseFields, parseRelease } from "./package/release.ts";
 import { readManifest, readWorkspace, type WorkspacePackage } from "./package/workspace.ts";
 
@@ -54,36 +41,21 @@ if (options.prepare) {
   const directory = stage("all", all, packedRootManifest(manifest));
   cpSync(join(root, COMMANDS_FOLDER), join(directory, COMMANDS_FOLDER), { recursive: true });
   writeJson(join(directory, LOCK_FILE), selectLockedPackages(readLockfile(join(root, "package-lock.json"))));
-  const directories = [directory];
-  for (const own of packages) {
-    const { files, manifest: packed } =
-      own.name === CLIENT
-        ? await buildClientPackage(root, own, { files: all, directory })
-        : buildScopedPackage(own);
-    directories.push(stage(join("each", own.name), files, packed, own));
-  }
-  pack(directories, join(root, "dist"));
+  const client = findClient(packages);
+  const packed = await buildClientPackage(root, client, { files: all, directory });
+  pack([directory, stage(CLIENT, packed.files, packed.manifest, client)], join(root, "dist"));
   process.stdout.write(
-    `Wrote ${directories.length} packages to dist. Install one of these:\n` +
+    "Wrote two packages to dist. Install one of these:\n" +
       `  For apps:                  dist/${manifest.name}-${CLIENT}-${manifest.version}.tgz\n` +
       `  For the CLI and servers:   dist/${manifest.name}-${manifest.version}.tgz\n`,
   );
-}
-
-function buildScopedPackage(own: WorkspacePackage): { files: PackageFiles; manifest: object } {
-  const files = scopedPackageFiles(built, own);
-  return {
-    files,
-    manifest: packedManifest(own, readManifest(root), { namesNodeTypes: namesNodeTypes(files) }),
-  };
 }
 
 /** Stages a package's files and returns the directory to pack. */
 function stage(name: string, files: PackageFiles, manifest: object, own?: WorkspacePackage): string {
   const directory = join(staging, name);
   writeFiles(join(directory, BUILT_FOLDER), files);
-  const isPublished = own === undefined || own.name === CLIENT;
-  const fields = release && (isPublished ? createReleaseFields(release, own?.folder) : { private: true });
+  const fields = release && createReleaseFields(release, own?.folder);
   writeJson(join(directory, "package.json"), { ...manifest, ...fields });
   for (const [path, { source, text }] of collectDocumentation(root, own, release)) {
     cpSync(join(root, source), join(directory, path));

@@ -34,7 +34,7 @@ directory, starts a devnet with its command, and pays with the README's first pr
 (Cloudflare Workers) from npm and pays from each, and checks that Node.js 20 is rejected with a clear error. The client form installs the
 client package with npm, pnpm, Yarn and Bun, and runs publint and arethetypeswrong on both packages.
 
-  --only FORM  quick-start, file, git (the last commit), scoped, client or runtimes (default: all)
+  --only FORM  quick-start, file, git (the last commit), client or runtimes (default: all)
 `;
 
 const { values } = parseArgs({
@@ -43,7 +43,7 @@ const { values } = parseArgs({
     help: { type: "boolean", short: "h", default: false },
   },
 });
-const FORMS = ["quick-start", "file", "git", "scoped", "client", "runtimes"];
+const FORMS = ["quick-start", "file", "git", "client", "runtimes"];
 const selected = values.only ?? FORMS;
 if (values.help || selected.some((form) => !FORMS.includes(form))) {
   process.stdout.write(USAGE);
@@ -64,22 +64,21 @@ if (selected.includes("quick-start")) {
   if (selected.length === 1) process.exit();
 }
 
-const { whole, client, scoped } = await buildPackages();
+const { whole, client } = await buildPackages();
 const forms = [
   { name: "file", packages: [whole] },
   { name: "git", packages: [`git+${pathToFileURL(fileURLToPath(new URL("..", import.meta.url)))}`] },
-  { name: "scoped", packages: scoped, packageName: CLIENT },
 ];
 const wanted = forms.filter(({ name }) => selected.includes(name));
 
 let passed = 0;
 let failed = 0;
 const versions = await nodeVersions();
-for (const { name, packages, ...options } of wanted) {
+for (const { name, packages } of wanted) {
   for (const [version, node] of Object.entries(versions)) {
     await check(`${name} on the ${version} Node.js`, () =>
       withDevnet(packages, node, async (directory, network) => {
-        expectPaid(await payOver(network, { folder: directory, node, ...options }));
+        expectPaid(await payOver(network, { folder: directory, node }));
       }),
     );
   }

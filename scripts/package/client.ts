@@ -7,7 +7,7 @@ import { isBuiltin } from "node:module";
 import { join, posix, relative } from "node:path";
 import { rolldown } from "rolldown";
 import { licencesOf } from "../apps/licences.ts";
-import { packedManifest } from "./manifests.ts";
+import { selectCommonFields } from "./manifests.ts";
 import { VERSION_CHECK_FILE } from "./node-version.ts";
 import { BUILT_FOLDER, builtPath, type PackageFiles, pathTo, relinkImports } from "./published.ts";
 import { entriesOf, type Manifest, readManifest, type WorkspacePackage } from "./workspace.ts";
@@ -33,6 +33,13 @@ interface CombinedPackage {
   readonly directory: string;
 }
 
+/** Returns the client package. Throws if it is not among `packages`. */
+export function findClient(packages: readonly WorkspacePackage[]): WorkspacePackage {
+  const client = packages.find(({ name }) => name === CLIENT);
+  if (client === undefined) throw new Error(`the workspace has no package named ${CLIENT}`);
+  return client;
+}
+
 /** Returns the client package's built files and manifest. */
 export async function buildClientPackage(
   root: string,
@@ -55,17 +62,19 @@ export function createClientManifest(
   rootManifest: Manifest,
   peers: readonly string[],
 ): object {
-  const packed = packedManifest(client, rootManifest, { namesNodeTypes: false });
-  const { [NODE_ENTRY]: node, ...exports } = packed.exports ?? {};
+  const { [NODE_ENTRY]: node, ...exports } = Object.fromEntries(
+    Object.entries(client.manifest.exports ?? {}).map(([entry, source]) => [
+      entry,
+      `./${BUILT_FOLDER}/${builtPath(source)}`,
+    ]),
+  );
   return {
-    ...packed,
+    ...selectCommonFields(client.manifest, rootManifest),
     exports: {
       ...exports,
       ".": { types: "./lib/index.d.ts", workerd: exports["."], node, default: exports["."] },
       "./package.json": "./package.json",
     },
-    "react-native": rootManifest["react-native"],
-    dependencies: undefined,
     peerDependencies: Object.fromEntries(peers.map((name) => [name, rootManifest.peerDependencies?.[name]])),
     peerDependenciesMeta: Object.fromEntries(peers.map((name) => [name, { optional: true }])),
   };

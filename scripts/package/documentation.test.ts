@@ -1,6 +1,7 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { expect, test } from "vitest";
+import { findClient } from "./client.ts";
 import { collectDocumentation, relinkPage } from "./documentation.ts";
 import { readWorkspace } from "./workspace.ts";
 
@@ -32,8 +33,8 @@ test("the combined package has every deployment file that its pages name, except
   expect(named.filter((path) => !isInstalled(combined, path))).toEqual([]);
 });
 
-test("every relative link in every package leads to a file of that package", () => {
-  for (const documents of [combined, ...readWorkspace(root).map((own) => collectDocumentation(root, own))]) {
+test("every relative link in either package leads to a file of that package", () => {
+  for (const documents of [combined, collectDocumentation(root, findClient(readWorkspace(root)))]) {
     const targets = [...documents].flatMap(([path, { text = "" }]) => {
       const links = text
         .replace(/```[\s\S]*?```|`[^`\n]*`/g, "")

@@ -39,13 +39,13 @@ export interface Document {
 }
 
 /**
- * Returns the documentation of the scoped package `own`, or by default of the combined package, by installed path. In a
+ * Returns the documentation of the `client` package, or by default of the combined package, by installed path. In a
  * release, the README links to the tagged source, because npmjs.com resolves a relative link against the repository's
  * default branch instead of the package.
  */
 export function collectDocumentation(
   root: string,
-  own?: WorkspacePackage,
+  client?: WorkspacePackage,
   release?: Release,
 ): ReadonlyMap<string, Document> {
   // npm reads this list for installs from git, so they get the same files as the tarball.
@@ -55,12 +55,10 @@ export function collectDocumentation(
     files.filter((entry) => entry !== BUILT_FOLDER && entry !== COMMANDS_FOLDER),
   );
 
-  let sources = ["LICENSE"];
-  if (own === undefined || own.manifest.bin !== undefined) sources = manual;
-  else if (own.name === "client") sources.push(...listFiles(root, CLIENT_PAGES));
+  const sources = client === undefined ? manual : ["LICENSE", ...listFiles(root, CLIENT_PAGES)];
   const paths = new Map(sources.map((source) => [source, source]));
   paths.delete(README);
-  paths.set(posix.join(own?.folder.replaceAll("\\", "/") ?? "", README), README);
+  paths.set(posix.join(client?.folder.replaceAll("\\", "/") ?? "", README), README);
 
   const describeLocation = (target: string) =>
     manual.includes(target) ? `the \`${name}\` package` : "the source repository";

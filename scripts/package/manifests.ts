@@ -16,9 +16,6 @@ export const COMMANDS_FOLDER = "bin";
 /** The Node.js types package, which the published declarations reference. */
 const NODE_TYPES = "@types/node";
 
-/** Makes Yarn extract a package. Enclaves start without its loader, so they cannot read their bundles from a ZIP file. */
-const UNPLUGGED = { preferUnplugged: true };
-
 type Entries = Readonly<Record<string, string>>;
 type Peers = "peerDependencies" | "peerDependenciesMeta";
 type Parts = Required<Pick<Manifest, "bin" | "react-native" | "dependencies" | "devDependencies" | Peers>>;
@@ -48,9 +45,7 @@ export function combinedManifestFields(root: Manifest, packages: readonly Worksp
   const commands = packages.flatMap(({ manifest }) => Object.keys(manifest.bin ?? {}));
   return {
     bin: Object.fromEntries(commands.map((command) => [command, `${COMMANDS_FOLDER}/${command}.mjs`])),
-    "react-native": Object.fromEntries(
-      packages.flatMap((own) => Object.entries(builtReplacements(own, `${own.name}/`) ?? {})),
-    ),
+    "react-native": Object.fromEntries(packages.flatMap(listReplacements)),
     dependencies: inOrder(wanted),
     devDependencies: inOrder(Object.entries(tools).filter(([name]) => !wanted.has(name))),
     peerDependencies: peers,
@@ -58,14 +53,13 @@ export function combinedManifestFields(root: Manifest, packages: readonly Worksp
   };
 }
 
-/** Returns a package's React Native overrides. `directory` is the package's location within the built files. */
-function builtReplacements({ manifest }: WorkspacePackage, directory = ""): Entries | undefined {
-  const built = (source: string): string => `./${BUILT_FOLDER}/${directory}${builtPath(source)}`;
-  const replacements = manifest["react-native"];
-  return (
-    replacements &&
-    Object.fromEntries(Object.entries(replacements).map((files) => files.map(built) as [string, string]))
-  );
+/** Returns a package's React Native overrides, as pairs of paths in the combined package. */
+function listReplacements({ name, manifest }: WorkspacePackage): [string, string][] {
+  const locate = (source: string): string => `./${BUILT_FOLDER}/${name}/${builtPath(source)}`;
+  return Object.entries(manifest["react-native"] ?? {}).map(([source, replacement]) => [
+    locate(source),
+    locate(replacement),
+  ]);
 }
 
 const inOrder = (entries: Iterable<readonly [string, string]>): Entries =>
@@ -89,42 +83,31 @@ export function updateRootManifest(root: string): boolean {
 
 /** Returns the combined package's manifest without the repository-only fields. */
 export function packedRootManifest(root: Manifest): object {
-  const { name, version, description, license, type, engines, sideEffects, bin, exports, dependencies } =
-    root;
   return {
-    ...{ name, version, description, license, type, engines, sideEffects, bin, exports },
-    ...{ "react-native": root["react-native"], dependencies, ...peersOf(root) },
-    ...UNPLUGGED,
+    ...selectCommonFields(root, root),
+    bin: root.bin,
+    exports: root.exports,
+    dependencies: root.dependencies,
+    peerDependencies: root.peerDependencies,
+    peerDependenciesMeta: root.peerDependenciesMeta,
   };
 }
 
-/**
- * Returns a scoped package's manifest with its entry points mapped to built files. Internal entry points remain, because
- * the other scoped packages import them. Those packages depend on an exact version, so the entry points can still change.
- */
-export function packedManifest(
-  own: WorkspacePackage,
-  root: Manifest,
-  { namesNodeTypes }: { readonly namesNodeTypes: boolean },
-): { readonly exports: Entries | undefined; readonly [field: string]: unknown } {
-  const { name, version, description, license, type, sideEffects, exports, bin, dependencies } = own.manifest;
-  const built = (entries: Entries | undefined): Entries | undefined =>
-    entries &&
-    Object.fromEntries(
-      Object.entries(entries).map(([entry, source]) => [entry, `./${BUILT_FOLDER}/${builtPath(source)}`]),
-    );
-  const nodeTypes = namesNodeTypes ? { [NODE_TYPES]: root.dependencies?.[NODE_TYPES] } : {};
+/** Returns the fields that both published manifests have. `own` is the package's manifest in the repository. */
+export function selectCommonFields(own: Manifest, root: Manifest): object {
+  const { name, version, description, license, type, sideEffects } = own;
   return {
-    ...{ name, version, description, license, type, engines: root.engines, sideEffects },
-    ...{ bin: built(bin), exports: built(exports), "react-native": builtReplacements(own) },
-    dependencies: { ...dependencies, ...nodeTypes },
-    ...peersOf(own.manifest),
-    ...UNPLUGGED,
+    name,
+    version,
+    description,
+    license,
+    type,
+    engines: root.engines,
+    sideEffects,
+    "react-native": root["react-native"],
+    // Yarn must extract the package. Enclaves start without its loader, so they cannot read their bundles from a ZIP file.
+    preferUnplugged: true,
   };
-}
-
-function peersOf({ peerDependencies, peerDependenciesMeta }: Manifest): object {
-  return { peerDependencies, peerDependenciesMeta };
 }
 
 export function writeJson(path: string, value: unknown): void {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
-import { combinedPackageFiles, scopedPackageFiles } from "./published.ts";
+import { combinedPackageFiles } from "./published.ts";
 import type { WorkspacePackage } from "./workspace.ts";
 
 function packageOf(name: string, exports: Readonly<Record<string, string>>): WorkspacePackage {
@@ -35,25 +35,15 @@ test("packages in the combined package import each other through its entry point
   expect(files.get("entries/ledger/store.d.ts")).toBe(files.get("entries/ledger/store.js"));
 });
 
-test("a scoped package keeps the import specifiers of its sources", () => {
-  const files = scopedPackageFiles(build, ledger);
-  expect([...files.keys()].sort()).toEqual([
-    "enclave/main.js",
-    "index.js",
-    "node-22.js",
-    "store/index.d.ts",
-    "store/index.js",
-  ]);
-  expect(files.get("store/index.js")).toContain('from "@mobilecoin-ts/wire"');
-});
-
 test("files import polyfills and type libraries, and reference built entry points", () => {
-  const files = scopedPackageFiles(build, ledger);
-  expect(files.get("store/index.js")).toMatch(/^import { AsyncDisposableStack } from "\.\.\/node-22\.js";\n/);
-  expect(files.get("store/index.d.ts")).toMatch(
+  const files = combinedPackageFiles("/", build, [ledger]);
+  expect(files.get("ledger/store/index.js")).toMatch(
+    /^import { AsyncDisposableStack } from "\.\.\/\.\.\/node-22\.js";\n/,
+  );
+  expect(files.get("ledger/store/index.d.ts")).toMatch(
     /^\/\/\/ <reference lib="esnext.disposable" \/>\n\/\/\/ <reference types="node" \/>\n/,
   );
-  expect(files.get("index.js")).toContain('new URL("./enclave/main.js"');
+  expect(files.get("ledger/index.js")).toContain('new URL("./enclave/main.js"');
 });
 
 test("modules that use the dispose symbols define them first, for WebKit", () => {
@@ -62,19 +52,17 @@ test("modules that use the dispose symbols define them first, for WebKit", () =>
     ["wire/resource.js", "export const resource = { [Symbol.asyncDispose]() {} };\n"],
     ["wire/user.js", '#!/usr/bin/env node\n__knownSymbol("dispose");\n'],
   ]);
-  const files = scopedPackageFiles({ modules, verbatim: new Map() }, wire);
-  expect(files.get("index.js")).toBe(modules.get("wire/index.js"));
-  expect(files.get("resource.js")).toBe(`${DISPOSE_SYMBOLS}\n${modules.get("wire/resource.js")}`);
-  expect(files.get("user.js")).toBe(`#!/usr/bin/env node\n${DISPOSE_SYMBOLS}\n__knownSymbol("dispose");\n`);
+  const files = combinedPackageFiles("/", { modules, verbatim: new Map() }, [wire]);
+  expect(files.get("wire/index.js")).toBe(modules.get("wire/index.js"));
+  expect(files.get("wire/resource.js")).toBe(`${DISPOSE_SYMBOLS}\n${modules.get("wire/resource.js")}`);
+  expect(files.get("wire/user.js")).toBe(
+    `#!/usr/bin/env node\n${DISPOSE_SYMBOLS}\n__knownSymbol("dispose");\n`,
+  );
 });
 
 test("enclaves are published unchanged because they are measured", () => {
-  for (const [path, files] of [
-    ["ledger/enclave/main.js", combinedPackageFiles("/", build, [wire, ledger])],
-    ["enclave/main.js", scopedPackageFiles(build, ledger)],
-  ] as const) {
-    expect(files.get(path)).toBe(build.verbatim.get("ledger/enclave/main.js"));
-  }
+  const files = combinedPackageFiles("/", build, [ledger]);
+  expect(files.get("ledger/enclave/main.js")).toBe(build.verbatim.get("ledger/enclave/main.js"));
 });
 
 test("a declaration needs the types of Node.js if it uses Buffer, but not if a comment mentions it", () => {
@@ -82,7 +70,7 @@ test("a declaration needs the types of Node.js if it uses Buffer, but not if a c
     ["ledger/uses.d.ts", "export type Bytes = Buffer;\n"],
     ["ledger/mentions.d.ts", "/** Accepts a `Buffer`. */\nexport type Bytes = Uint8Array;\n"],
   ]);
-  const files = scopedPackageFiles({ ...build, modules }, ledger);
-  expect(files.get("uses.d.ts")).toContain('<reference types="node" />');
-  expect(files.get("mentions.d.ts")).not.toContain("<reference");
+  const files = combinedPackageFiles("/", { ...build, modules }, [ledger]);
+  expect(files.get("ledger/uses.d.ts")).toContain('<reference types="node" />');
+  expect(files.get("ledger/mentions.d.ts")).not.toContain("<reference");
 });

@@ -85,30 +85,6 @@ function locateEntry(specifier: string): string {
   return `${directory}/${specifier.slice(SCOPE.length)}`;
 }
 
-/** Returns the files of one scoped package. */
-export function scopedPackageFiles({ modules, verbatim }: Build, { name }: WorkspacePackage): PackageFiles {
-  const files = new Map<string, string | Uint8Array>();
-  for (const [path, text] of modules) {
-    if (!path.startsWith(`${name}/`)) continue;
-    const inside = path.slice(name.length + 1);
-    files.set(
-      inside,
-      published(inside, text, (specifier) => specifier),
-    );
-    if (path.endsWith(".js") && text.match(POLYFILLED_CLASSES) !== null) {
-      files.set(POLYFILL_FILE, modules.get(POLYFILL_FILE) ?? "");
-    }
-  }
-  for (const [path, bytes] of verbatim) {
-    if (path.startsWith(`${name}/`)) files.set(path.slice(name.length + 1), bytes);
-  }
-  return files;
-}
-
-export function namesNodeTypes(files: PackageFiles): boolean {
-  return [...files.values()].some((text) => typeof text === "string" && text.includes(NODE_TYPES));
-}
-
 /** Returns the specifiers that a built module or declaration file imports. */
 function listImports(text: string): string[] {
   return [...text.matchAll(LINK)].map(([, , specifier = ""]) => specifier);

@@ -2,7 +2,8 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { CLIENT, createClientManifest } from "./client.ts";
+import { packagesOf } from "../checks/layers.ts";
+import { createClientManifest, findClient } from "./client.ts";
 import { collectDocumentation } from "./documentation.ts";
 import { packedRootManifest } from "./manifests.ts";
 import { createReleaseFields, parseRelease } from "./release.ts";
@@ -12,7 +13,7 @@ const root = join(import.meta.dirname, "../..");
 const REPOSITORY = "https://github.example/owner/name";
 const release = parseRelease(REPOSITORY, "1.2.3");
 const workspace = readWorkspace(root);
-const client = workspace.find(({ name }) => name === CLIENT)!;
+const client = findClient(workspace);
 
 test("the release workflow supplies the repository, and uploads only the two documented packages", () => {
   const workflow = readFileSync(join(root, ".github/workflows/release.yml"), "utf8");
@@ -24,6 +25,11 @@ test("the release workflow supplies the repository, and uploads only the two doc
       ?.join(" ")
       .match(/[^\s"]+\.tgz/g),
   ).toEqual(["mobilecoin-ts-$version.tgz", "mobilecoin-ts-client-$version.tgz"]);
+});
+
+test("every other workspace is private, so that npm refuses to publish it", () => {
+  const publishable = packagesOf(root).filter(({ folder }) => !readManifest(join(root, folder)).private);
+  expect(publishable.map(({ name }) => name)).toEqual([client.name]);
 });
 
 test("neither published package depends on a name from this repository", () => {

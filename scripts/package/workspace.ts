@@ -44,13 +44,13 @@ export function readManifest(directory: string): Manifest {
 }
 
 /**
- * Returns the publishable packages, sorted by name. The web apps are excluded: they are private packages, because they
- * are built as static pages.
+ * Returns the packages that the combined package contains, sorted by name. Apps without a command are excluded, because
+ * they are built as static pages.
  */
 export function readWorkspace(root: string): WorkspacePackage[] {
   return packagesOf(root)
     .map(({ name, folder }) => ({ name, folder, manifest: readManifest(join(root, folder)) }))
-    .filter(({ manifest }) => manifest.private !== true)
+    .filter(({ folder, manifest }) => !folder.startsWith("apps/") || manifest.bin !== undefined)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 

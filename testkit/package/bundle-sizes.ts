@@ -49,10 +49,7 @@ export function checkGrowth(name: string, bytes: number, released = readReleased
 }
 
 /** Returns the gzipped size of each bundle that contains a wallet, in bytes. */
-export async function measureBundles({
-  whole,
-  client,
-}: Pick<Tarballs, "whole" | "client">): Promise<BundleSizes> {
+export async function measureBundles({ whole, client }: Tarballs): Promise<BundleSizes> {
   const singleFile = execFileSync("tar", ["-xzOf", whole, `package/${SINGLE_FILE}`], { maxBuffer: 2 ** 26 });
   return {
     [SINGLE_FILE]: measureGzip(singleFile),

@@ -41,8 +41,6 @@ export async function installNode(version: string): Promise<string> {
 export interface Tarballs {
   readonly whole: string;
   readonly client: string;
-  /** All scoped packages, including the client. */
-  readonly scoped: readonly string[];
 }
 
 /**
@@ -59,7 +57,6 @@ export async function buildPackages(): Promise<Tarballs> {
   return {
     whole: join(directory, `mobilecoin-ts-${version}.tgz`),
     client: join(directory, `mobilecoin-ts-client-${version}.tgz`),
-    scoped: globSync("mobilecoin-ts-[a-z]*.tgz", { cwd: directory }).map((name) => join(directory, name)),
   };
 }
 
