@@ -181,12 +181,12 @@ test("a lookup is found, absent in its range, or unknown, whatever Fog responds"
   expect(await verified.txOutIndex(publicKey)).toBe(40n);
   for (const hint of [undefined, 2n, 99n]) {
     network.fog.findTxOutBlock = async () => hint;
-    expect(await verified.findVerified("output", publicKey, { from: 0n })).toBe(1n);
-    expect(await verified.findVerified("output", publicKey, { from: 2n })).toBeUndefined();
+    expect(await verified.findTxOutBlock(publicKey, undefined, { from: 0n })).toBe(1n);
+    expect(await verified.findTxOutBlock(publicKey, undefined, { from: 2n })).toBeUndefined();
     await expect(verified.txOutIndex(publicKey)).rejects.toThrow("does not prove its absence");
   }
   network.fog.findTxOutBlock = () => Promise.reject(new Error("Fog is down"));
-  expect(await verified.findVerified("output", publicKey, { from: 0n })).toBe(1n);
+  expect(await verified.findTxOutBlock(publicKey, undefined, { from: 0n })).toBe(1n);
 });
 
 test("a forged record in a real Fog database is a deposit only without verified blocks", async () => {

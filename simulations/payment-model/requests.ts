@@ -1,10 +1,7 @@
 /** The account under test, and the payments that scenarios can request from it. */
 import { AccountKey } from "@mobilecoin-ts/account";
-import {
-  cancellationIdOf,
-  cancellationTermsOf,
-  type NamedTerms,
-} from "../../packages/wallet/sdk/src/payments/model/terms.ts";
+import { cancellationIdOf } from "../../packages/wallet/sdk/src/payments/model/payment-ids.ts";
+import { cancellationTermsOf, type NamedTerms } from "../../packages/wallet/sdk/src/payments/model/terms.ts";
 import { historyMemos, type Intent } from "../../packages/wallet/sdk/src/payments/plan/intent.ts";
 
 const createAccount = (seed: number) =>

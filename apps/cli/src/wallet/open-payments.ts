@@ -1,9 +1,9 @@
 /** Describes the open payments of earlier commands. The ids of merges and cancellations are not keys that a user can pass. */
 
 import { formatAmount, type OpenWallet, type Payment } from "@mobilecoin-ts/sdk";
+import { isPayoutKey } from "@mobilecoin-ts/sdk/internal";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import type { WalletOptions } from "../options/wallet-options.ts";
-import { isPayoutKey } from "./payout-keys.ts";
 import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
 
 /** Returns the open payments, and the stopped ones that may still land and have no open cancellation to represent them. */

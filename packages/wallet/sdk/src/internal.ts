@@ -16,7 +16,16 @@ export { isMoveId } from "./payments/merge.ts";
 export { markStopped } from "./payments/model/errors.ts";
 export { listLocks } from "./payments/model/lock.ts";
 export { openOutput } from "./payments/model/outputs.ts";
-export { cancellationIdOf, canonicalLeg } from "./payments/model/terms.ts";
+export {
+  cancellationIdOf,
+  generateKey,
+  idOfSpending,
+  isCancellationId,
+  isClaimId,
+  isGeneratedKey,
+} from "./payments/model/payment-ids.ts";
+export { isPayoutKey, type PayoutKey, PayoutKeys, readIntentId } from "./payments/model/payout-keys.ts";
+export { canonicalLeg } from "./payments/model/terms.ts";
 export {
   type Conditions,
   computeMaxPayment,

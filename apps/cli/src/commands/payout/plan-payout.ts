@@ -6,10 +6,10 @@
 import { setImmediate } from "node:timers/promises";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { formatAmount, type OpenWallet, type Payment, type PayOptions } from "@mobilecoin-ts/sdk";
+import { PayoutKeys, readIntentId } from "@mobilecoin-ts/sdk/internal";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
 import { Progress } from "../../terminal/progress.ts";
-import { PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PayoutRow } from "./read-list.ts";
 import { describeRenamed, describeStop, explainConflict, RESTORE_ROWS } from "./row-conflicts.ts";

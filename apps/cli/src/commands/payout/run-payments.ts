@@ -1,7 +1,7 @@
 import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, OpenWallet } from "@mobilecoin-ts/sdk";
-import { type PayoutKey, type PayoutKeys, readIntentId } from "../../wallet/payout-keys.ts";
+import { type PayoutKey, type PayoutKeys, readIntentId } from "@mobilecoin-ts/sdk/internal";
 import type { PayoutRow } from "./read-list.ts";
 
 /** The age up to which another run's payment suggests a mistyped run name. Monthly wages are older than this. */

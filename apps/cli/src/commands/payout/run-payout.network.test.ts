@@ -5,11 +5,11 @@ import { PassThrough } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { SdkError } from "@mobilecoin-ts/sdk";
+import { PayoutKeys } from "@mobilecoin-ts/sdk/internal";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { type Tx, txHash } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { runWords } from "../../program.ts";
-import { PayoutKeys } from "../../wallet/payout-keys.ts";
 import { removeWalletStores } from "../../wallet/wallet-stores.ts";
 
 const MOB = 10n ** 12n;

@@ -147,22 +147,22 @@ export class VerifiedAccess implements LedgerAccess {
   }
 
   spentIn(keyImage: Uint8Array, _?: BlockCount, range?: BlockRange): Promise<BlockIndex | undefined> {
-    return this.findVerified("keyImage", keyImage, range);
+    return this.#findVerified("keyImage", keyImage, range);
   }
 
   findTxOutBlock(publicKey: Uint8Array, _?: BlockCount, range?: BlockRange): Promise<BlockIndex | undefined> {
-    return this.findVerified("output", publicKey, range);
+    return this.#findVerified("output", publicKey, range);
   }
 
   async txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
-    const index = await this.findVerified("output", publicKey);
+    const index = await this.#findVerified("output", publicKey);
     if (index === undefined) return undefined;
     const block = await readLedgerBlock(this, index);
     return block.firstTxOutIndex + BigInt(findPosition(block, "output", publicKey));
   }
 
   /** Returns the index of the verified block that contains a key. See `PaymentAccess.verifiesBlocks`. */
-  async findVerified(kind: KeyKind, key: Uint8Array, range?: BlockRange): Promise<BlockIndex | undefined> {
+  async #findVerified(kind: KeyKind, key: Uint8Array, range?: BlockRange): Promise<BlockIndex | undefined> {
     const { fog } = this.#options;
     // Any Fog ledger height is accepted, because the response is only a hint.
     const request = kind === "output" ? fog.findTxOutBlock(key, 0n) : fog.spentIn(key, 0n);

@@ -7,8 +7,8 @@ import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, OTHER_FEE, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import { deriveLockKey, listLocks } from "./model/lock.ts";
+import { cancellationIdOf } from "./model/payment-ids.ts";
 import { createIdempotencyKey } from "./model/random-key.ts";
-import { cancellationIdOf } from "./model/terms.ts";
 
 const KEYS = [
   ["an explicit", "order-1"],

@@ -32,14 +32,9 @@ import {
   outputReserved,
 } from "./model/errors.ts";
 import { isKeyError } from "./model/key-errors.ts";
+import { cancellationIdOf } from "./model/payment-ids.ts";
 import type { PreparedPayment, SubmitOptions, WaitOptions } from "./model/prepared-payment.ts";
-import {
-  cancellationIdOf,
-  dependsOnKey,
-  type NamedTerms,
-  type RepeatOptions,
-  UNKNOWN_TERMS,
-} from "./model/terms.ts";
+import { dependsOnKey, type NamedTerms, type RepeatOptions, UNKNOWN_TERMS } from "./model/terms.ts";
 import { type BuildContext, hasOutdatedFees } from "./plan/build.ts";
 import { Drafter } from "./plan/drafter.ts";
 import { hasRequestedMemos, type Intent } from "./plan/intent.ts";

@@ -20,7 +20,7 @@ import { openWallet } from "../wallet/open-wallet.ts";
 import { newAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
 import { PAYMENT } from "./journal/journal-index.ts";
-import { idOfSpending } from "./model/terms.ts";
+import { idOfSpending } from "./model/payment-ids.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };

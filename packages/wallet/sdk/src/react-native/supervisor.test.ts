@@ -18,14 +18,14 @@ async function createStaleStore() {
   return store;
 }
 
-test.each(["rescan", "readsAnew"])("%s is not repeated after an engine switch or a crash", async (option) => {
+test("a rescan is not repeated after an engine switch or a crash", async () => {
   const ledger = fundedLedger();
   for (let block = 0; block < 2; block++) ledger.fund(invoice.to, [1n]);
   const phone = new SimulatedPhone(ledger);
   const clock = { now: () => performance.now(), sleep: () => setImmediate() };
   phone.isCovered = true;
   const opening = phone.open(
-    { account, store: await createStaleStore(), [option]: true },
+    { account, store: await createStaleStore(), rescan: true },
     { startInApp: () => startInApp({ network: ledger, clock }) },
   );
   await phone.tick(17);

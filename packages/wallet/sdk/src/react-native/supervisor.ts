@@ -59,7 +59,7 @@ export class Supervisor {
     this.#options = options;
     this.#chosen = options.engine;
     this.#unused = options.engine.first;
-    this.#needsRescan = options.wanted.rescan ?? options.wanted.readsAnew ?? false;
+    this.#needsRescan = options.wanted.rescan ?? false;
     this.#watchForFasterEngine();
   }
 

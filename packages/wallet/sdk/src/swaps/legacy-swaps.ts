@@ -4,7 +4,7 @@ import {
   sciKeyImage,
   signedContingentInputCodec,
 } from "@mobilecoin-ts/transaction";
-import { idOfSpending } from "../payments/model/terms.ts";
+import { idOfSpending } from "../payments/model/payment-ids.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 
 /** Returns the offers that release 0.2 stored in one record each. This lists the store's names, which can be slow. */

@@ -16,8 +16,8 @@ import {
   requireFitsOutput,
 } from "../payments/model/arguments.ts";
 import { checkCall } from "../payments/model/check-call.ts";
+import { idOfSpending } from "../payments/model/payment-ids.ts";
 import type { FeeOptions, WaitOptions } from "../payments/model/prepared-payment.ts";
-import { idOfSpending } from "../payments/model/terms.ts";
 import type { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import { historyMemos, sweepIntent } from "../payments/plan/intent.ts";

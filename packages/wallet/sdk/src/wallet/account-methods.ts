@@ -93,11 +93,6 @@ export abstract class AccountMethods {
     this.#core.trackSubaddresses(subaddresses);
   }
 
-  /** @deprecated Use `trackSubaddresses`. */
-  lookAt(subaddresses: Subaddresses): void {
-    this.trackSubaddresses(subaddresses);
-  }
-
   /** The account's state as of the last sync. */
   get snapshot(): Snapshot {
     return this.#core.snapshot;
@@ -553,10 +548,5 @@ export abstract class AccountMethods {
    */
   save(): Promise<void> {
     return this.#core.sync.save();
-  }
-
-  /** @deprecated Use `save`. */
-  store(): Promise<void> {
-    return this.save();
   }
 }

@@ -200,9 +200,4 @@ export abstract class OfflineMethods extends JournalMethods {
   fulfillSignerRequest(file: string): string {
     return answerSignerRequest(this.#core.options.account, file, this.#core.options.random);
   }
-
-  /** @deprecated Use `fulfillSignerRequest`. */
-  answerSignerRequest(file: string): string {
-    return this.fulfillSignerRequest(file);
-  }
 }

@@ -74,8 +74,6 @@ export interface OpenWalletOptions {
    * not use this option to move a store to another network.
    */
   readonly rescan?: boolean;
-  /** @deprecated Use `rescan`. */
-  readonly readsAnew?: boolean;
   /**
    * Where the wallet holds its spent outputs. With `"full"`, the default, they are in memory. With `"paged"`, they are
    * read from the store when needed, so that a long history does not make the wallet slower or larger. In that mode, use
@@ -203,7 +201,7 @@ export async function openWalletWith(given: OpenWalletOptions, events: EventHub)
     earlierSubaddresses: options.earlierSubaddresses,
     scansInBackground: options.scansInBackground,
     logRecords: isMemoryStore(store) ? undefined : records,
-    rescan: options.rescan ?? options.readsAnew,
+    rescan: options.rescan,
     access,
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,

@@ -2,7 +2,6 @@
  * Validates the arguments of payments, gifts and swaps at run time, because JavaScript callers have no type checking.
  */
 
-import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
@@ -10,6 +9,7 @@ import { parseAmount } from "../../parse-amount.ts";
 import { findTokenId, readTokenId } from "../../token-id.ts";
 import type { TokenSource } from "../../tokens.ts";
 import { findResembled, isObject, readField } from "./field-matching.ts";
+import { generateKey } from "./payment-ids.ts";
 
 /**
  * An amount with its token: a string such as `"12.5 MOB"`, which must include the symbol, or the result of
@@ -133,19 +133,9 @@ export function requireApproval(result: unknown): void {
     });
 }
 
-/**
- * The prefix of randomly generated idempotency keys. It tells any process that the caller did not supply the key. If
- * such a caller retries, the retry creates a new payment.
- */
-const GENERATED = "generated-";
-
-export function isGeneratedKey(key: string): boolean {
-  return key.startsWith(GENERATED) && key.length === GENERATED.length + 32;
-}
-
 /** Returns the caller's idempotency key, or a random one. @throws SdkError `InvalidPayment`. */
 export function idempotencyKeyOf(key: string | undefined, random: RandomBytes): string {
-  if (key === undefined || key === null) return GENERATED + bytesToHex(random(16));
+  if (key === undefined || key === null) return generateKey(random);
   // Reject lone surrogates. They have no UTF-8 encoding, so two different keys that contain them could derive the same
   // lock.
   if (typeof key === "string" && key !== "" && !/\p{Surrogate}/u.test(key)) return key;

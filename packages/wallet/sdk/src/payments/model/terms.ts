@@ -4,7 +4,7 @@ import {
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
 } from "@mobilecoin-ts/account";
-import { blake2b256, bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 
@@ -161,26 +161,9 @@ export function dependsOnKey({ purpose }: PaymentTerms): boolean {
   return purpose === "pay" || purpose === "fundGift";
 }
 
-/**
- * Returns the id for a payment that spends one specific output, such as a gift or the input of an offer.
- */
-export function idOfSpending(purpose: PaymentPurpose, keyImage: Uint8Array): string {
-  return `${purpose} ${bytesToHex(keyImage)}`;
-}
-
 /** Returns the idempotency key from which a payment's lock is derived. */
 export function lockNameOf({ id, cancels }: Pick<NamedTerms, "id" | "cancels">): string {
   return cancels ?? id;
-}
-
-/** Returns the id of the payment that cancels the payment `id`. */
-export function cancellationIdOf(id: string): string {
-  return `cancelPayment ${bytesToHex(blake2b256("mobilecoin-ts cancellation", utf8(id)))}`;
-}
-
-/** Returns whether `id` belongs to the payment `other`, or to its cancellation. */
-export function isSameOrCancels(id: string | undefined, other: string): boolean {
-  return id === other || (id?.startsWith("cancelPayment ") === true && id === cancellationIdOf(other));
 }
 
 /** Returns the terms of a cancellation. A caller's payment never has them, because its amount cannot be 0. */

@@ -9,7 +9,8 @@ import { prefixOf, spentKeyImages } from "../journal/attempt.ts";
 import type { PaymentRecord } from "../journal/state.ts";
 import { type AmountLike, readValue } from "../model/arguments.ts";
 import type { PaymentOutput } from "../model/outputs.ts";
-import { idOfSpending, type NamedTerms, type PaymentPurpose, type RepeatOptions } from "../model/terms.ts";
+import { idOfSpending } from "../model/payment-ids.ts";
+import type { NamedTerms, PaymentPurpose, RepeatOptions } from "../model/terms.ts";
 import type { UnsignedPayment } from "../model/unsigned-payment.ts";
 import type { GiftOutput, PaymentInput, TakenOffer } from "./inputs.ts";
 

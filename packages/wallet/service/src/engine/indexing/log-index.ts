@@ -6,13 +6,14 @@
  * also pay the same amounts, the APIs show them as one log: that of the payment that has progressed furthest.
  */
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { isClaimId } from "@mobilecoin-ts/sdk/internal";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { LogFilter, PaymentHold } from "../../model/engine.ts";
 import { type LogOutput, type LogRecord, paysSame } from "../../model/records/log-record.ts";
 import type { Listing, Read, Write } from "../../storage/database/program.ts";
 import { BATCH_SIZE, type FoundEntry, mapEntries, type Where, Window } from "../../storage/database/table.ts";
 import type { IndexedLog, PaymentFacts, Tables } from "../../storage/tables.ts";
-import { isKeyOfClaim, isKeyOfTransaction } from "./payment-ids.ts";
+import { isKeyOfTransaction } from "./payment-ids.ts";
 import { nameLog } from "./payment-view.ts";
 
 /** An output that one of the service's accounts has created. */
@@ -89,7 +90,7 @@ export class LogIndex {
     const toEntry = (key: string, account: string, seq: number, member: IndexedLog) => {
       const { idempotencyKey, status, isMerge } = member.log;
       // Clients show every listed log as money sent. As in full-service, a gift claim appears only as a received output.
-      const isListed = member === leader && !isKeyOfClaim(idempotencyKey);
+      const isListed = member === leader && !isClaimId(idempotencyKey);
       const hashes = {
         state: this.#tables.hash("status", status),
         listed: isListed ? this.#tables.hash("listed") : null,

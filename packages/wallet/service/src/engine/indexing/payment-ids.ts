@@ -2,6 +2,7 @@ import { DEFAULT_SUBADDRESS, readPrintable, transferPayloadAccountKey } from "@m
 import { blake2b256, bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
 import { Point, systemRandom } from "@mobilecoin-ts/curve";
 import { SdkError } from "@mobilecoin-ts/sdk";
+import { generateKey, idOfSpending, isClaimId } from "@mobilecoin-ts/sdk/internal";
 import {
   keyImageOf,
   recoverOnetimePrivateKey,
@@ -15,11 +16,7 @@ import {
  * such a key, it never reports an error that would prompt the caller to pay a second time.
  */
 export function generatedKey(): string {
-  return `generated-${bytesToHex(systemRandom(16))}`;
-}
-
-export function isGeneratedKey(key: string): boolean {
-  return /^generated-[0-9a-f]{32}$/.test(key);
+  return generateKey(systemRandom);
 }
 
 /** Returns the idempotency key under which a finished transaction is registered. */
@@ -37,7 +34,7 @@ export function isKeyOfTransaction(key: string): boolean {
  * @throws SdkError `InvalidGift`, or AccountError if the code is malformed.
  */
 export function keyOfClaim(code: string): string {
-  return `claimGift ${bytesToHex(keyImageOfGift(code))}`;
+  return idOfSpending("claimGift", keyImageOfGift(code));
 }
 
 /** Returns the key image that a claim of the gift spends. Throws the same errors as `keyOfClaim`. */
@@ -56,14 +53,6 @@ function readOnetimeKey(code: string) {
   return recoverOnetimePrivateKey(sharedSecret, account.subaddressSpendPrivateKey(DEFAULT_SUBADDRESS));
 }
 
-export function isKeyOfClaim(key: string): boolean {
-  return /^claimGift [0-9a-f]{64}$/.test(key);
-}
-
-export function isKeyOfCancellation(key: string): boolean {
-  return /^cancelPayment [0-9a-f]{64}$/.test(key);
-}
-
 /** Returns the key under which the merge fees of a sweep count against limits. No payment has this key. */
 export function keyOfMerges(sweepKey: string): string {
   return `sweep-merges-${bytesToHex(blake2b256("", utf8(sweepKey)))}`;
@@ -75,5 +64,5 @@ function isKeyOfMerges(key: string): boolean {
 
 /** Returns whether a key has a form that only the service may assign. */
 export function isReservedKey(key: string): boolean {
-  return isKeyOfClaim(key) || isKeyOfTransaction(key) || isKeyOfMerges(key);
+  return isClaimId(key) || isKeyOfTransaction(key) || isKeyOfMerges(key);
 }

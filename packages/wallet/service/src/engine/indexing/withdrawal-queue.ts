@@ -1,10 +1,10 @@
 import { addressesEqual } from "@mobilecoin-ts/account";
 import { blake2b256, bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
+import { isClaimId, isGeneratedKey } from "@mobilecoin-ts/sdk/internal";
 import type { LogOutput, LogRecord } from "../../model/records/log-record.ts";
 import type { Write } from "../../storage/database/program.ts";
 import type { Tables } from "../../storage/tables.ts";
 import type { AddressOwner } from "./assigned-addresses.ts";
-import { isGeneratedKey, isKeyOfClaim } from "./payment-ids.ts";
 
 /**
  * Returns the 32 bytes that identify an event. A key succeeds once, but each attempt can fail. Clients refund failures, so
@@ -30,7 +30,7 @@ export function nameOutcome(log: LogRecord): string {
 /** Returns whether a change of a log ends a withdrawal. Merges, splits, claims and cancellations are not withdrawals. */
 export function isNewOutcome(owner: AddressOwner, log: LogRecord, before: LogRecord | undefined): boolean {
   if (log.status !== "succeeded" && log.status !== "failed") return false;
-  if (log.isMerge || log.cancels !== undefined || isKeyOfClaim(log.idempotencyKey)) return false;
+  if (log.isMerge || log.cancels !== undefined || isClaimId(log.idempotencyKey)) return false;
   // The output pool pays the main address, with the change, under a generated key.
   const isToMain = ({ recipient }: LogOutput) => addressesEqual(recipient, owner.mainAddress);
   if (isGeneratedKey(log.idempotencyKey) && [...log.outputs, ...log.change].every(isToMain)) return false;

@@ -105,11 +105,12 @@ test.for([
   },
 );
 
-test.for([{ findVerified: async () => undefined }, { verifiesBlocks: true }])(
-  "a wrapper that forwards only %o is rejected",
-  async (forwarded) => {
-    const network = Object.assign(ledgerOfStrangers(1), forwarded);
-    await expect(testEngine({ network })).rejects.toThrow("incomplete wrapper");
-    await expect(openWallet({ account: accountKey, network })).rejects.toThrow("incomplete wrapper");
-  },
-);
+test.for([
+  { readOriginKey: async () => undefined },
+  { openFogAccount: () => expect.unreachable() },
+  { verifiesBlocks: true },
+])("a wrapper that forwards only %o is rejected", async (forwarded) => {
+  const network = Object.assign(ledgerOfStrangers(1), forwarded);
+  await expect(testEngine({ network })).rejects.toThrow("incomplete wrapper");
+  await expect(openWallet({ account: accountKey, network })).rejects.toThrow("incomplete wrapper");
+});

@@ -4,11 +4,11 @@
  * bars the key and always takes the lock, because only the ledger binds other stores and later requests.
  */
 import { type OpenWallet, type Payment, type PaymentOutcome, SdkError } from "@mobilecoin-ts/sdk";
-import { cancellationIdOf, requireLock } from "@mobilecoin-ts/sdk/internal";
+import { cancellationIdOf, isCancellationId, requireLock } from "@mobilecoin-ts/sdk/internal";
 import type { CancelOptions, CancelResult, TransactionLog } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
 import type { EngineRecords } from "../../storage/stored-value.ts";
-import { isKeyOfCancellation, isReservedKey } from "../indexing/payment-ids.ts";
+import { isReservedKey } from "../indexing/payment-ids.ts";
 import { logNotFound } from "../views/queries.ts";
 import type { FailureFinality } from "../wallet/failure-finality.ts";
 import type { PayingAccount, PaymentLogs } from "./payment-logs.ts";
@@ -208,7 +208,7 @@ function findDecision({ outcome, isCancelled }: Payment | TransactionLog): KeySt
 }
 
 function isInternalKey(key: string): boolean {
-  return isReservedKey(key) || isKeyOfCancellation(key);
+  return isReservedKey(key) || isCancellationId(key);
 }
 
 function isPayoutPayment({ purpose, cancels }: Payment): boolean {

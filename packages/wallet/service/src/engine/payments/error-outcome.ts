@@ -1,9 +1,10 @@
 /** Adds a payment's outcome, and the key to retry with, to the error of a spending call. */
 import { CodedError, type ErrorData } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
+import { isClaimId } from "@mobilecoin-ts/sdk/internal";
 import type { TransactionLog } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
-import { isKeyOfClaim, isKeyOfTransaction } from "../indexing/payment-ids.ts";
+import { isKeyOfTransaction } from "../indexing/payment-ids.ts";
 
 /** The payment of a call that failed. A relayed transaction has none of the fields. */
 export interface FailedCall extends Partial<Pick<TransactionLog, "id" | "idempotencyKey">> {
@@ -54,7 +55,7 @@ export function toUnknownOutcome(
 ): SdkError | WalletServiceError {
   const { id, idempotencyKey = "" } = call;
   const retryKey = findRetryKey(call);
-  const repetition = isKeyOfClaim(idempotencyKey)
+  const repetition = isClaimId(idempotencyKey)
     ? "repeat the same claim"
     : "submit only the same transaction again";
   const remedies = [
@@ -126,7 +127,7 @@ export function isUnsent(uncertainty: unknown): boolean {
 
 /** Returns a payment's key if a request may specify it. */
 function findRetryKey({ idempotencyKey: key }: FailedCall): string | undefined {
-  return key === undefined || isKeyOfClaim(key) || isKeyOfTransaction(key) ? undefined : key;
+  return key === undefined || isClaimId(key) || isKeyOfTransaction(key) ? undefined : key;
 }
 
 function listFacts(

@@ -4,10 +4,11 @@
  * account was imported. Until then, the outcome is `unknown`, and a failure is shown as pending.
  */
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { isCancellationId, isGeneratedKey } from "@mobilecoin-ts/sdk/internal";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { PaymentHold, TransactionLog } from "../../model/engine.ts";
 import { type LogRecord, transactionLogOf } from "../../model/records/log-record.ts";
-import { isGeneratedKey, isKeyOfCancellation, isReservedKey } from "../indexing/payment-ids.ts";
+import { isReservedKey } from "../indexing/payment-ids.ts";
 import type { PaymentIndexer } from "../indexing/payment-indexer.ts";
 import type { RestoreHorizon } from "./restore-horizon.ts";
 
@@ -141,7 +142,7 @@ export class FailureFinality {
 
 /** Returns whether a caller chose a payment's key, and so may have used it long before the account was imported. */
 function hasCallersKey({ idempotencyKey: key, isMerge }: KnownPayment): boolean {
-  return !isMerge && !isGeneratedKey(key) && !isReservedKey(key) && !isKeyOfCancellation(key);
+  return !isMerge && !isGeneratedKey(key) && !isReservedKey(key) && !isCancellationId(key);
 }
 
 function covers(hold: PaymentHold, { accountId, idempotencyKey, outputs }: LogRecord): boolean {

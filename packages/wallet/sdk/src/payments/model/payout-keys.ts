@@ -3,7 +3,7 @@
  * a rerun would pay every row again. It depends only on the view key, the run name and the row's identity.
  */
 import { bytesToHex, hkdfSha512, utf8 } from "@mobilecoin-ts/crypto";
-import type { NamedAccount } from "./account-store.ts";
+import type { AccountKeys } from "../../signing/account-keys.ts";
 
 const DOMAIN = "mobilecoin-ts payout";
 /** A key starts with the 16 hex digits of its payment intent id. */
@@ -24,7 +24,7 @@ export class PayoutKeys {
   readonly #run: string;
   readonly #runTag: string;
 
-  constructor(account: NamedAccount["key"], run: string) {
+  constructor(account: AccountKeys, run: string) {
     this.#secret = account.viewPrivateKey.toBytes();
     this.#run = run.toLowerCase();
     this.series = `payout ${this.#run}`;
