@@ -11,7 +11,6 @@ import {
   payConcurrently,
   payWithEmptyKey,
   payWithoutKey,
-  payWithSimpleWallet,
   prepare,
 } from "./actors/payments.ts";
 import type { Program } from "./actors/program.ts";
@@ -74,7 +73,6 @@ function operationsOf(cast: Cast): Action[] {
     emptyKey: [bySigner(payWithEmptyKey)],
     merges: [bySigner(merge)],
     adopt: [bySigner(adopt)],
-    simpleWallet: [bySigner(payWithSimpleWallet)],
     keyless: [bySigner(payWithoutKey)],
     equalAmounts: [() => payEqualAmounts(cast)],
     exactAttempt: [bySigner(submitOneAttempt)],

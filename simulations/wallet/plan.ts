@@ -11,7 +11,7 @@ import {
 
 /**
  * The odds that a run includes each feature, as 1 in N. Small random subsets keep runs short and let the chosen
- * features interact often. `offline` and `simpleWallet` are rare because they compute real range proofs.
+ * features interact often. `offline` is rare because it computes real range proofs.
  */
 const FEATURE_ODDS = {
   secondDevice: 2,
@@ -35,7 +35,6 @@ const FEATURE_ODDS = {
   adopt: 15,
   oldRelease: 10,
   offline: 25,
-  simpleWallet: 40,
   keyless: 8,
   randomKeys: 3,
   equalAmounts: 8,
@@ -71,8 +70,6 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
   const random = new FuzzRandom(seed, 0);
   const hasFog = random.once(3);
   const features = new Set(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
-  // If every transaction has real proofs, the `Wallet` class has no extra cost.
-  if (hasRealProofs && random.once(4)) features.add("simpleWallet");
   // A series matters most between devices, in particular if Fog cannot find the payments of one of them.
   if (features.has("series") && !random.once(4)) features.add("secondDevice").add("nonFogFunds");
   if (!hasFog) features.delete("nonFogFunds");

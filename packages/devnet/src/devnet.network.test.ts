@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { readScpLog } from "@mobilecoin-ts/consensus/node";
 import { verifyLedger } from "@mobilecoin-ts/ledger-store";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
 import {
   blockVersion,
   DEFAULT_MINIMUM_FEE,
@@ -12,7 +12,7 @@ import {
   TOTAL_MOB,
   UNITS_PER_MOB,
 } from "@mobilecoin-ts/transaction";
-import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { afterEach, assert, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { connectDevnet } from "./client/connect-devnet.ts";
 import { NetworkAccess } from "./client/network-access.ts";
 import { devnetStatus } from "./control/command-devnet.ts";
@@ -35,9 +35,14 @@ afterEach(async () => {
 
 const MOB = UNITS_PER_MOB;
 const SHARE = (TOTAL_MOB * MOB) / BigInt(DEVNET_ACCOUNT_COUNT);
-const walletOf = (account: AccountKey, ledger: Devnet["ledger"] = devnet.ledger) =>
-  new Wallet({ account, ledger });
-const mobOf = (wallet: Wallet) => wallet.balances().get(0n) ?? 0n;
+const mobOf = (wallet: OpenWallet) => wallet.snapshot.balance().total;
+
+/** Opens a wallet, which is closed when the test ends. */
+async function walletOf(account: AccountKey, network: Devnet["ledger"] = devnet.ledger): Promise<OpenWallet> {
+  const wallet = await openWallet({ account, network });
+  onTestFinished(() => wallet.close());
+  return wallet;
+}
 
 describe("a devnet with one node", () => {
   beforeEach(async () => {
@@ -46,16 +51,16 @@ describe("a devnet with one node", () => {
   });
 
   test("funds its accounts, and both wallets of a payment report matching histories", async () => {
-    const payer = walletOf(devnetAccount(1));
+    const payer = await walletOf(devnetAccount(1));
     const bob = AccountKey.random();
-    const payee = walletOf(bob);
+    const payee = await walletOf(bob);
     await payer.sync();
     expect(mobOf(payer)).toBe(SHARE);
-    expect(payer.outputs).toHaveLength(OUTPUTS_PER_ACCOUNT);
+    expect(payer.snapshot.outputs).toHaveLength(OUTPUTS_PER_ACCOUNT);
     // The Android SDK needs 16 disjoint rings to defragment an account.
     expect(devnet.store.txOutCount()).toBe(176n);
 
-    const payment = await payer.send({ to: payee.address, amount: 5n * MOB });
+    const payment = await payer.pay({ to: payee.address, amount: 5n * MOB });
     expect(await payment.confirmed()).toBe(1n);
     await payee.sync();
     expect(mobOf(payee)).toBe(5n * MOB);
@@ -65,15 +70,20 @@ describe("a devnet with one node", () => {
       ["alice", payer.address],
       ["bob", payee.address],
     ]);
-    expect(payee.activity(contacts)).toMatchObject([
-      { kind: "received", amount: 5n * MOB, blockIndex: 1n, counterparty: { contact: "alice" } },
+    expect((await payee.history({ contacts })).entries).toMatchObject([
+      {
+        kind: "received",
+        amount: { value: 5n * MOB },
+        blockIndex: 1n,
+        counterparties: [{ contact: "alice" }],
+      },
     ]);
-    expect(payer.activity(contacts).at(-1)).toMatchObject({
+    expect((await payer.history({ contacts })).entries[0]).toMatchObject({
       kind: "sent",
-      amount: 5n * MOB,
-      fee: DEFAULT_MINIMUM_FEE,
-      recipients: 1,
-      counterparty: { contact: "bob" },
+      amount: { value: 5n * MOB },
+      fee: { value: DEFAULT_MINIMUM_FEE },
+      payeeCount: 1,
+      counterparties: [{ contact: "bob" }],
     });
     expect(await verifyLedger(devnet.store)).toMatchObject({
       blocks: 2,
@@ -91,7 +101,7 @@ describe("a devnet with one node", () => {
 
   test("pays fees to the same recipient as reference nodes", async () => {
     const to = AccountKey.random().defaultSubaddress;
-    await (await walletOf(devnetAccount(1)).send({ to, amount: 1n })).confirmed();
+    await (await (await walletOf(devnetAccount(1))).pay({ to, amount: 1n })).confirmed();
     const found = devnet.store
       .blockContents(1n)
       .outputs.map((output) => matchViewKey(output, DEVNET_FEE_VIEW_KEY))
@@ -101,41 +111,45 @@ describe("a devnet with one node", () => {
 
   test("batches payments from many wallets into blocks", async () => {
     const to = AccountKey.random();
-    const payers = Array.from({ length: DEVNET_ACCOUNT_COUNT }, (_, i) => walletOf(devnetAccount(i)));
+    const payers = await Promise.all(
+      Array.from({ length: DEVNET_ACCOUNT_COUNT }, (_, i) => walletOf(devnetAccount(i))),
+    );
     const payments = await Promise.all(
-      payers.map((payer) => payer.send({ to: to.defaultSubaddress, amount: MOB })),
+      payers.map((payer) => payer.pay({ to: to.defaultSubaddress, amount: MOB })),
     );
     await Promise.all(payments.map((payment) => payment.confirmed()));
-    const payee = walletOf(to);
+    const payee = await walletOf(to);
     await payee.sync();
     expect(mobOf(payee)).toBe(BigInt(DEVNET_ACCOUNT_COUNT) * MOB);
   });
 
   test("lets a wallet pay again before its first payment is confirmed, with other outputs", async () => {
-    const payer = walletOf(devnetAccount(2));
+    const payer = await walletOf(devnetAccount(2));
     const to = AccountKey.random().defaultSubaddress;
-    const first = await payer.send({ to, amount: MOB });
-    const second = await payer.send({ to, amount: MOB });
+    const first = await payer.pay({ to, amount: MOB });
+    const second = await payer.pay({ to, amount: MOB });
     expect(await second.confirmed()).toBeGreaterThanOrEqual(await first.confirmed());
   });
 
   test("rejects a double spend of a confirmed payment, and accepts only one of two conflicting pending payments", async () => {
-    const one = walletOf(devnetAccount(1));
-    const other = walletOf(devnetAccount(1));
+    const one = await walletOf(devnetAccount(1));
+    const other = await walletOf(devnetAccount(1));
     const to = AccountKey.random().defaultSubaddress;
     const first = await one.prepare({ to, amount: MOB });
     const second = await other.prepare({ to, amount: 2n * MOB });
+    const transactions = [await one.transaction(first.id), await other.transaction(second.id)];
     const submitted = await Promise.allSettled([one.submit(first), other.submit(second)]);
     await expect.poll(() => devnet.store.blockCount()).toBe(2n);
     expect(submitted.some(({ status }) => status === "fulfilled")).toBe(true);
     expect(devnet.store.keyImagesOfBlock(1n)).toHaveLength(1);
-    for (const { tx } of [first, second]) {
-      expect(await devnet.ledger.propose(tx)).toMatchObject({ result: "ContainsSpentKeyImage" });
+    for (const built of transactions) {
+      assert(built !== undefined && "tx" in built);
+      expect(await devnet.ledger.propose(built.tx)).toMatchObject({ result: "ContainsSpentKeyImage" });
     }
   });
 
   test("reports why a wallet cannot make a payment", async () => {
-    const payer = walletOf(devnetAccount(1));
+    const payer = await walletOf(devnetAccount(1));
     const to = devnetAccount(0).defaultSubaddress;
     await expect(payer.prepare({ to, amount: SHARE })).rejects.toMatchObject({ code: "InsufficientFunds" });
     await expect(payer.prepare({ to, amount: 1n, tokenId: 5n })).rejects.toMatchObject({
@@ -150,8 +164,8 @@ describe("a devnet with one node", () => {
     expect(statSync(join(dataDir, "network.json")).mode & 0o077).toBe(0);
     {
       await using remote = await connectDevnet(dataDir);
-      const wallet = new Wallet({ account: devnetAccount(3), ledger: remote.ledger });
-      const payment = await wallet.send({ to: devnetAccount(2).defaultSubaddress, amount: MOB });
+      await using wallet = await openWallet({ account: devnetAccount(3), network: remote.ledger });
+      const payment = await wallet.pay({ to: devnetAccount(2).defaultSubaddress, amount: MOB });
       expect(await payment.confirmed()).toBe(1n);
     }
     const { port, token } = JSON.parse(readFileSync(file, "utf8"));
@@ -169,8 +183,8 @@ describe("a devnet with one node", () => {
   });
 
   test("resumes after a restart, even after a crash that left its node file and with an enclave that cannot unseal its old key", async () => {
-    const payer = walletOf(devnetAccount(1));
-    const sent = await payer.send({ to: devnetAccount(2).defaultSubaddress, amount: MOB });
+    const payer = await walletOf(devnetAccount(1));
+    const sent = await payer.pay({ to: devnetAccount(2).defaultSubaddress, amount: MOB });
     await sent.confirmed();
     await devnet.close();
     writeFileSync(join(dataDir, "node.json"), JSON.stringify({ pid: 2 ** 30, port: 1, token: "" }));
@@ -179,7 +193,7 @@ describe("a devnet with one node", () => {
     writeFileSync(join(dataDir, "seal/seal-root"), new Uint8Array(32).fill(9));
     devnet = await Devnet.start(dataDir, { topology: "single" });
     expect(devnet.store.blockCount()).toBe(2n);
-    const payment = await walletOf(devnetAccount(2)).send({ to: payer.address, amount: MOB });
+    const payment = await (await walletOf(devnetAccount(2))).pay({ to: payer.address, amount: MOB });
     expect(await payment.confirmed()).toBe(2n);
     expect((await verifyLedger(devnet.store)).signatures).toBe(2);
     expect(readFileSync(sealed)).not.toEqual(bytes);
@@ -205,16 +219,18 @@ describe("devnet", () => {
     await network.partition(["node0"]);
     await using others = await NetworkAccess.open(network.plan, 1);
     const payment = { to: devnetAccount(0).defaultSubaddress, amount: MOB };
-    await (await walletOf(devnetAccount(1), others).send(payment)).confirmed();
-    expect(await (await walletOf(devnetAccount(1), network.ledger).send(payment)).confirmed()).toBe(2n);
+    await (await (await walletOf(devnetAccount(1), others)).pay(payment)).confirmed();
+    expect(await (await (await walletOf(devnetAccount(1), network.ledger)).pay(payment)).confirmed()).toBe(
+      2n,
+    );
     expect(network.ledger.stores[0]?.blockCount()).toBe(1n);
   });
 
   test("is upgraded to a higher block version, never to a lower one", async () => {
     const pay = async () => {
-      const payers = [devnetAccount(1), devnetAccount(2)].map((account) => walletOf(account));
+      const payers = await Promise.all([1, 2].map((index) => walletOf(devnetAccount(index))));
       const payments = await Promise.all(
-        payers.map((payer) => payer.send({ to: payer.address, amount: MOB })),
+        payers.map((payer) => payer.pay({ to: payer.address, amount: MOB })),
       );
       await Promise.all(payments.map((payment) => payment.confirmed()));
       return devnet.store.latestBlock().version;

@@ -1,10 +1,7 @@
 /** Operations that pay invoices. */
-import { equalBytes } from "@mobilecoin-ts/crypto";
-import { type Payment, type SubmittedPayment, Wallet } from "@mobilecoin-ts/sdk";
 import type { TransferIntent } from "../oracle/intent.ts";
-import { openOutput } from "../oracle/read-ledger.ts";
 import { openHelperWallet } from "../world/open-wallet.ts";
-import { ACCOUNT, PAYEES } from "../world/parties.ts";
+import { PAYEES } from "../world/parties.ts";
 import { createGift } from "./gifts.ts";
 import { describeOptions, type Invoices, isGift } from "./invoices.ts";
 import type { Session } from "./session.ts";
@@ -115,72 +112,13 @@ export async function adopt(session: Session, invoices: Invoices): Promise<void>
   else await session.complete(intent, "submit", () => wallet.submit(payment));
 }
 
-/** Makes one or two concurrent payments with the `Wallet` class, which has no store and no idempotency keys. */
-export async function payWithSimpleWallet(session: Session, invoices: Invoices): Promise<void> {
-  const { world, access, clock } = session.parts;
-  const { bytes: random, plan } = world;
-  const account = "blocks" in access ? ACCOUNT : world.account;
-  const { tombstoneDistance } = plan;
-  const wallet = new Wallet({ account, ledger: access, gapLimit: 0n, random, clock, tombstoneDistance });
-  const intents = Array.from({ length: 1 + world.random.below(2) }, () =>
-    invoices.create("simple", [world.random.pick(PAYEES)]),
-  );
-  await Promise.all(intents.map((intent) => sendWithSimpleWallet(session, wallet, intent)));
-  for (const [tokenId, balance] of wallet.balances()) {
-    const sum = wallet
-      .activity()
-      .filter((entry) => entry.tokenId === tokenId)
-      .reduce((total, one) => total + (one.kind === "received" ? one.amount : -one.amount - one.fee), 0n);
-    if (sum !== balance)
-      session.fail("wrongEntry", `Wallet.activity() adds up to ${sum}, but the balance is ${balance}`);
-  }
-}
-
-async function sendWithSimpleWallet(session: Session, wallet: Wallet, intent: TransferIntent): Promise<void> {
-  const { world } = session;
-  world.history.unjournaled.push(intent);
-  const { holder, value: amount, tokenId } = intent.terms.legs[0]!;
-  const payment = { to: holder.address, amount, tokenId };
-  const withOutputCheck = (sent: SubmittedPayment) => ({
-    async confirmed() {
-      const blockIndex = await sent.confirmed();
-      const outputs = world.ledger.blocks[Number(blockIndex)]?.outputs ?? [];
-      const txOut = outputs.find(({ publicKey }) => equalBytes(publicKey, sent.outputPublicKey));
-      if (txOut === undefined || openOutput(txOut)?.holder !== holder)
-        session.fail(
-          "falsePaid",
-          `"${intent.key}" names an output that is not its payee's in block ${blockIndex}`,
-        );
-      return blockIndex;
-    },
-  });
-  if (world.random.once(3)) {
-    const call = async () => wallet.submit(await wallet.prepare(payment));
-    const { value: submitted } = await session.attemptFor(intent, "Wallet.submit", call);
-    if (submitted !== undefined) await session.confirm(intent, withOutputCheck(submitted));
-    return;
-  }
-  const send = async () => withOutputCheck(await wallet.send(payment, waitOptions(session)));
-  await retryWithoutKey(session, intent, "Wallet.send", send);
-}
-
-/** Pays without an idempotency key. */
-export async function payWithoutKey(session: Session, invoices: Invoices): Promise<void> {
-  const intent = invoices.create("keyless", [session.world.random.pick(PAYEES)]);
-  const call = () => session.wallet.pay(invoices.payeesOf(intent), waitOptions(session));
-  await retryWithoutKey(session, intent, "pay without a key", call);
-}
-
 /**
- * Runs the retry loop from the SDK's README. Each call is a new payment, so only the error's `retryable` flag and its
+ * Pays without an idempotency key, and retries. Each call is a new payment, so only the error's `retryable` flag and its
  * outcome prevent a double payment.
  */
-async function retryWithoutKey(
-  session: Session,
-  intent: TransferIntent,
-  label: string,
-  send: () => Promise<Pick<Payment, "confirmed">>,
-): Promise<void> {
+export async function payWithoutKey(session: Session, invoices: Invoices): Promise<void> {
+  const intent = invoices.create("keyless", [session.world.random.pick(PAYEES)]);
+  const send = () => session.wallet.pay(invoices.payeesOf(intent), waitOptions(session));
   session.request(intent);
   for (let attempt = 0; attempt < MAX_SEND_ATTEMPTS; attempt++) {
     const call = async () => (await send()).confirmed();
@@ -188,7 +126,7 @@ async function retryWithoutKey(
       value: blockIndex,
       retryable,
       isUnpaid,
-    } = await session.attempt(`${label} "${intent.key}"`, call);
+    } = await session.attempt(`pay without a key "${intent.key}"`, call);
     if (blockIndex !== undefined) session.recordPaid(intent, blockIndex);
     if (!retryable && !isUnpaid) return;
   }

@@ -99,8 +99,7 @@ function* checkListed(
   );
   if (isImitated) return;
   const isOffered = requests.some(({ intent }) => intent.terms.kind === "offer");
-  const isLocal =
-    sources.some(({ store }) => store === listing.store) && history.isJournaled(landed.tx.prefix);
+  const isLocal = sources.some(({ store }) => store === listing.store);
   if (isLocal && listing.isSettled) {
     const own = entries.filter((entry) => sharesOutput(entry, landed));
     yield* compare(

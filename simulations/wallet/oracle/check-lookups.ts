@@ -22,7 +22,7 @@ function findProblem(
   const isOffline = history.isSignedOffline(exposure.fingerprint);
   // The journal has no key images for a transaction whose signature never came back.
   const isIndexed = !isOffline || kind !== "key image";
-  const isStored = exposure.store === store && history.isJournaled(exposure.prefix) && isIndexed;
+  const isStored = exposure.store === store && isIndexed;
   if (found === undefined) return isStored ? "nothing" : undefined;
   const { id, state, attempt } = found;
   const hasLanded = transactions.some(({ fingerprint }) => fingerprint === exposure.fingerprint);

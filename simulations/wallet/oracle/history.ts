@@ -9,7 +9,7 @@ import {
   txHash,
   txPrefixHash,
 } from "@mobilecoin-ts/transaction";
-import { type Intent, paysExactly, type TransferIntent } from "./intent.ts";
+import type { Intent, TransferIntent } from "./intent.ts";
 import { fingerprintOf } from "./read-ledger.ts";
 
 export type Property =
@@ -173,8 +173,6 @@ export class History {
   readonly discarded: TransferIntent[] = [];
   /** The idempotency keys that a wallet reported as cancelled. */
   readonly cancelled = new Set<string>();
-  /** The payments of the `Wallet` class, which does not use its program's store. */
-  readonly unjournaled: TransferIntent[] = [];
   /** Maps each wallet-generated payment ID to the key of its intent. */
   readonly keysByPaymentId = new Map<string, string>();
   /** Violations that are evident without reading the ledger. */
@@ -201,11 +199,6 @@ export class History {
   /** Returns whether a program has tried to cancel the payment with this key. */
   isCancelRequested(key: string): boolean {
     return this.requests.some(({ intent: { terms } }) => terms.kind === "cancellation" && terms.of === key);
-  }
-
-  /** Returns whether the wallet that built a transaction recorded it in its program's store. */
-  isJournaled(prefix: TxPrefix): boolean {
-    return !this.unjournaled.some(({ terms }) => paysExactly(prefix, terms.legs));
   }
 
   /** Returns whether a transaction went to an offline signer. Its hash changes when the wallet adds the fee map digest. */

@@ -16,10 +16,10 @@ import { localSigner, type TransactionSigner } from "../signing/transaction-sign
 import { parseViewKeys } from "../signing/view-keys.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
+import { toMob } from "../testing/history.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
 import { type OpenWalletOptions, openWallet } from "../wallet/open-wallet.ts";
-import { Wallet } from "../wallet/wallet.ts";
 
 const secrets = { mnemonic: generateMnemonic() };
 const alice = signerAccount(secrets);
@@ -48,11 +48,10 @@ const answerSigned = (request: string) =>
   txSignResponseFile.format(signTransaction(alice, txSignRequestFile.parse(request)));
 
 async function bobSees() {
-  const payee = new Wallet({ account: bob, ledger });
+  await using payee = await openWallet({ account: bob, network: ledger });
   await payee.sync();
-  return payee
-    .activity(new Map([["Alice", alice.defaultSubaddress]]))
-    .map(({ amount, counterparty }) => [amount, counterparty?.contact]);
+  const { entries } = await payee.history({ contacts: new Map([["Alice", alice.defaultSubaddress]]) });
+  return entries.toReversed().map(({ amount, counterparties }) => [amount.value, counterparties[0]?.contact]);
 }
 
 describe("a view-only wallet", () => {
@@ -62,7 +61,7 @@ describe("a view-only wallet", () => {
     const snapshot = await wallet.sync();
     expect(snapshot.balance()).toEqual({ total: 0n, spendable: 0n, unverified: 6n * MOB });
     expect(snapshot.balancesBySubaddress().get(0n)?.get(0n)).toEqual(snapshot.balance());
-    expect(snapshot.activity().map(({ kind, amount }) => [kind, amount])).toEqual([
+    expect((await wallet.history()).entries.map(({ kind, amount }) => [kind, amount.value])).toEqual([
       ["received", 3n * MOB],
       ["received", 3n * MOB],
     ]);
@@ -140,7 +139,11 @@ describe("a connected signer", () => {
     await (await wallet.pay(toBob)).confirmed();
     expect((await wallet.sync()).balance().total).toBe(5n * MOB - FEE);
     expect(await bobSees()).toEqual([[MOB, "Alice"]]);
-    expect(wallet.snapshot.activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+    expect((await wallet.history()).entries[0]).toMatchObject({
+      kind: "sent",
+      amount: toMob(MOB),
+      fee: toMob(FEE),
+    });
   });
 
   test("cannot answer one request with the transaction of another", async () => {
@@ -198,7 +201,11 @@ describe("an offline signer", () => {
     expect(await bobSees()).toEqual([[MOB, undefined]]);
     const { total, unverified } = (await third.sync()).balance();
     expect([total, unverified]).toEqual([3n * MOB, 2n * MOB - FEE]);
-    expect(third.snapshot.activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+    expect((await third.history()).entries[0]).toMatchObject({
+      kind: "sent",
+      amount: toMob(MOB),
+      fee: toMob(FEE),
+    });
   });
 
   test("keeps its inputs reserved after a rescan, even if the key images arrive in several files", async () => {

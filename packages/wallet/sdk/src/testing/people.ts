@@ -1,6 +1,8 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Tx, txHash } from "@mobilecoin-ts/transaction";
+import type { PreparedPayment } from "../payments/model/prepared-payment.ts";
+import type { Payment } from "../payments/payment.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
@@ -34,4 +36,11 @@ export function walletOf(
   store = memoryStore(),
 ): Promise<OpenWallet> {
   return openWallet({ account, network, store });
+}
+
+/** Returns a payment's newest transaction. Throws if it is not signed. */
+export async function readSigned(wallet: OpenWallet, { id }: Payment): Promise<PreparedPayment> {
+  const built = await wallet.transaction(id);
+  if (built === undefined || !("tx" in built)) throw new Error("the payment must be signed");
+  return built;
 }

@@ -6,14 +6,15 @@ import {
 } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import fc from "fast-check";
-import { beforeEach, describe, expect, test, vi } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import { memoryStore } from "../store/memory-store.ts";
 import { accountEvents, effectOf } from "../testing/account-events.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
-import { Wallet, type WalletOptions } from "./wallet.ts";
-
-const MOB = 10n ** 12n;
+import { FEE, MOB } from "../testing/people.ts";
+import { type OpenWalletOptions, openWallet } from "./open-wallet.ts";
+import type { OpenWallet } from "./opened-wallet.ts";
 
 let network: MemoryFogNetwork;
 let alice: AccountKey;
@@ -28,28 +29,31 @@ beforeEach(async () => {
   stranger = AccountKey.fromRootEntropy(new Uint8Array(32).fill(5)).defaultSubaddress;
 });
 
-/** Returns two wallets for the same account: one over Fog and one over the full ledger. */
-function both(account = alice, options: Partial<WalletOptions> = {}) {
-  return {
-    fog: new Wallet({ account, ledger: network.fog, ...options }),
-    full: new Wallet({ account, ledger: network, ...options }),
-  };
+/** Returns two wallets for the same account: one over Fog and one over the full ledger. `options.store` is the first one's. */
+async function both(account = alice, options: Partial<OpenWalletOptions> = {}) {
+  const fog = await openWallet({ account, network: network.fog, ...options });
+  const full = await openWallet({ account, network, ...options, store: memoryStore() });
+  onTestFinished(async () => {
+    await Promise.all([fog.close(), full.close()]);
+  });
+  return { fog, full };
 }
 
 /** Returns the unspent balances of some outputs at a block count. */
 function balancesAt(blockCount: bigint, outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {
   const sums = new Map<bigint, bigint>();
   for (const { blockIndex, spentIn, amount } of outputs) {
-    if (blockIndex >= blockCount || (spentIn !== undefined && spentIn < blockCount)) continue;
-    sums.set(amount.tokenId, (sums.get(amount.tokenId) ?? 0n) + amount.value);
+    if (blockIndex >= blockCount) continue;
+    const value = spentIn !== undefined && spentIn < blockCount ? 0n : amount.value;
+    sums.set(amount.tokenId, (sums.get(amount.tokenId) ?? 0n) + value);
   }
   return sums;
 }
 
 /** Returns everything that a wallet reports, except for Fog hints, which Fog does not return. */
-function reportedState(wallet: Wallet) {
+async function reportedState(wallet: OpenWallet) {
   const { blockCount } = wallet;
-  const outputs = wallet.outputs.map(({ txOut: { eFogHint: _, ...txOut }, ...output }) => ({
+  const outputs = wallet.snapshot.outputs.map(({ txOut: { eFogHint: _, ...txOut }, ...output }) => ({
     ...output,
     txOut,
   }));
@@ -57,8 +61,8 @@ function reportedState(wallet: Wallet) {
   return {
     blockCount,
     outputs,
-    bySubaddress: wallet.balancesBySubaddress(),
-    activity: wallet.activity(contacts),
+    bySubaddress: wallet.snapshot.balancesBySubaddress(),
+    history: (await wallet.history({ contacts })).entries,
   };
 }
 
@@ -71,14 +75,16 @@ describe("a wallet over Fog", () => {
       fc.asyncProperty(fc.array(fc.tuple(events, fed), { maxLength: 8 }), async (blocks) => {
         network = await MemoryFogNetwork.create();
         network.isHeldBack = true;
-        const options = { subaddresses: [400n], gapLimit: 3n };
-        const { fog, full } = both(alice, options);
+        const options = { subaddresses: [400n], gapLimit: 3n, store: memoryStore() };
+        const { fog, full } = await both(alice, options);
         const hintFor = (address: PublicAddress) =>
           network.hintFor(isChange(address) ? alice.defaultSubaddress : address);
         /** The state of the full-ledger wallet after each block. */
-        const known = [full.outputs];
+        const known = [full.snapshot.outputs];
         for (const [happening, { view, ledger }] of blocks) {
-          let unspent: readonly WalletTxOut[] = full.outputs.filter(({ spentIn }) => spentIn === undefined);
+          let unspent: readonly WalletTxOut[] = full.snapshot.outputs.filter(
+            ({ spentIn }) => spentIn === undefined,
+          );
           const effects = happening.map((event) => {
             const effect = effectOf(alice, stranger, event, unspent, hintFor);
             unspent = unspent.filter((output) => !effect.spent.includes(output));
@@ -90,22 +96,23 @@ describe("a wallet over Fog", () => {
             keyImages,
           );
           await full.sync();
-          known.push(full.outputs);
+          known.push(full.snapshot.outputs);
           network.feed("view", view);
           network.feed("ledger", ledger);
           await fog.sync();
           // A later payment may make the wallet track a subaddress that was paid in these blocks.
           const count = fog.blockCount;
           expect(known.slice(Number(count)).map((outputs) => balancesAt(count, outputs))).toContainEqual(
-            fog.balances(),
+            new Map([...fog.snapshot.balances].map(([tokenId, { total }]) => [tokenId, total])),
           );
         }
         network.feed("view");
         network.feed("ledger");
         await fog.sync();
-        expect(reportedState(fog)).toEqual(reportedState(full));
-        const reopened = both(alice, { ...options, stored: fog.store() }).fog;
-        expect(reportedState(reopened)).toEqual(reportedState(full));
+        expect(await reportedState(fog)).toEqual(await reportedState(full));
+        await fog.close();
+        const reopened = (await both(alice, options)).fog;
+        expect(await reportedState(reopened)).toEqual(await reportedState(full));
       }),
       { numRuns: 15 },
     );
@@ -119,40 +126,47 @@ describe("a wallet over Fog", () => {
   test("pays another Fog wallet, and both find their outputs", async () => {
     network.fund(stranger, Array<bigint>(40).fill(1n));
     network.fund(alice.defaultSubaddress, [3n * MOB, 2n * MOB]);
-    const { fog, full } = both();
-    const sent = await fog.send({ to: bob.defaultSubaddress, amount: 4n * MOB });
+    const { fog, full } = await both();
+    const sent = await fog.pay({ to: bob.defaultSubaddress, amount: 4n * MOB });
     expect(await sent.confirmed({ pollInterval: 1 })).toBe(2n);
-    expect(fog.balances().get(0n)).toBe(MOB - sent.fee);
+    expect(fog.snapshot.balance().total).toBe(MOB - FEE);
     await full.sync();
-    expect(reportedState(fog)).toEqual(reportedState(full));
-    const ofBob = both(bob);
+    // Only the payer's store has the payment, so the history is compared on another device.
+    const other = (await both()).fog;
+    await other.sync();
+    const expected = await reportedState(full);
+    expect(await reportedState(other)).toEqual(expected);
+    expect(await reportedState(fog)).toEqual({ ...expected, history: expect.any(Array) });
+    const ofBob = await both(bob);
     await Promise.all([ofBob.fog.sync(), ofBob.full.sync()]);
-    expect(reportedState(ofBob.fog)).toEqual(reportedState(ofBob.full));
-    expect(ofBob.fog.balances().get(0n)).toBe(4n * MOB);
+    expect(await reportedState(ofBob.fog)).toEqual(await reportedState(ofBob.full));
+    expect(ofBob.fog.snapshot.balance().total).toBe(4n * MOB);
   });
 
   test("does not select an output that is already spent, even while the balance includes it", async () => {
     network.fund(stranger, Array<bigint>(40).fill(1n));
     network.fund(alice.defaultSubaddress, [MOB]);
-    const { fog, full } = both();
+    const { fog, full } = await both();
     await full.sync();
     network.isHeldBack = true;
-    network.append([], [full.outputs[0]!.keyImage]);
+    network.append([], [full.snapshot.outputs[0]!.keyImage]);
     network.feed("ledger");
     await fog.sync();
-    expect(fog.balances().get(0n)).toBe(MOB);
+    expect(fog.snapshot.balance().total).toBe(MOB);
     const payment = { to: stranger, amount: MOB / 2n };
+    await expect(fog.prepare(payment)).rejects.toMatchObject({ code: "FogUnavailable", retryable: true });
+    network.feed("view");
     await expect(fog.prepare(payment)).rejects.toMatchObject({ code: "InsufficientFunds" });
   });
 
   test("detects that another payment spent its inputs", async () => {
     network.fund(stranger, Array<bigint>(40).fill(1n));
     network.fund(alice.defaultSubaddress, [3n * MOB]);
-    const { fog, full } = both();
+    const { fog, full } = await both();
     const payment = { to: bob.defaultSubaddress, amount: MOB };
     network.fates.push("forgotten");
     const submitted = await fog.submit(await fog.prepare(payment));
-    await (await full.send(payment)).confirmed();
+    await (await full.pay(payment)).confirmed();
     const lost = { code: "SpentByAnotherPayment", retryable: true };
     await expect(submitted.confirmed({ pollInterval: 1 })).rejects.toMatchObject(lost);
   });
@@ -163,20 +177,20 @@ describe("a wallet over Fog", () => {
     network.fund(alice.defaultSubaddress, [MOB]);
     network.view.replace();
     const blocks = vi.spyOn(network.ledgerService.client, "blocks").mockRejectedValue(new Error("offline"));
-    const { fog } = both();
+    const { fog } = await both();
     await fog.sync();
     expect(network.problems).toMatchObject([{ code: "Behind" }]);
-    expect(fog.balances().get(0n)).toBe(MOB);
+    expect(fog.snapshot.balance().total).toBe(MOB);
     blocks.mockRestore();
     await fog.sync();
-    expect(fog.balances().get(0n)).toBe(2n * MOB);
+    expect(fog.snapshot.balance().total).toBe(2n * MOB);
   });
 
   test("limits a payment's tombstone block to the expiry of its Fog key", async () => {
     network.fund(stranger, Array<bigint>(40).fill(1n));
     network.fund(alice.defaultSubaddress, [3n * MOB]);
     const payment = { to: bob.defaultSubaddress, amount: MOB };
-    for (const wallet of Object.values(both())) {
+    for (const wallet of Object.values(await both())) {
       await network.publishKey(7n);
       expect((await wallet.prepare(payment)).tombstoneBlock).toBe(7n);
       await network.publishKey(2n);
@@ -189,7 +203,7 @@ describe("a wallet over Fog", () => {
     const ledger = new MemoryLedger();
     ledger.fund(stranger, Array<bigint>(40).fill(1n));
     ledger.fund(alice.defaultSubaddress, [3n * MOB]);
-    const wallet = new Wallet({ account: alice.withFog(undefined), ledger });
+    await using wallet = await openWallet({ account: alice.withFog(undefined), network: ledger });
     const expectedError = { code: "FogKeyUnavailable", retryable: false };
     await expect(wallet.prepare({ to: bob.defaultSubaddress, amount: 1n })).rejects.toMatchObject(
       expectedError,

@@ -13,7 +13,6 @@ import { openWallet as openInWorker } from "../worker/open-wallet.ts";
 import { serveWallets } from "../worker/serve-wallets.ts";
 import { openWallet } from "./open-wallet.ts";
 import { OpenWallet } from "./opened-wallet.ts";
-import { Wallet } from "./wallet.ts";
 
 const account = { rootEntropy: new Uint8Array(32).fill(1) };
 const keys = AccountKey.fromRootEntropy(account.rootEntropy);
@@ -43,12 +42,6 @@ const CHECKED: Readonly<Record<string, readonly unknown[]>> = {
   "swaps.reserve": [bytes],
 };
 
-const LOW_LEVEL: Readonly<Record<string, readonly unknown[]>> = {
-  prepare: [{ to: shop, amount: MOB }],
-  send: [{ to: shop, amount: MOB }],
-  submit: [{}],
-};
-
 /** The methods that move no funds, or whose arguments are only a file or come only from this repository's packages. */
 const UNCHECKED = `
   acceptKeyImages acceptReceipt acceptSigned addressAt answerSignerRequest applyBlock balance cancelKey catchUp
@@ -59,8 +52,6 @@ const UNCHECKED = `
   stop store sync trackSubaddresses transaction verifyReceipt viewKeysFile warmUp watch
   computeMaxSpendable fetchConditions gifts.findSynced gifts.inspect gifts.list gifts.listSynced gifts.paymentId
   swaps.inspect swaps.list swaps.paymentId swaps.reserveSynced`;
-
-const UNCHECKED_LOW_LEVEL = "activity addressAt balance balances balancesBySubaddress store sync";
 
 let ledger: MemoryLedger;
 
@@ -112,9 +103,6 @@ test("every public method is in one of the tables", () => {
     ...listMethods(Swaps.prototype, "swaps."),
   ];
   expect(methods.sort()).toEqual([...Object.keys(CHECKED), ...UNCHECKED.trim().split(/\s+/)].sort());
-  expect(listMethods(Wallet.prototype).sort()).toEqual(
-    [...Object.keys(LOW_LEVEL), ...UNCHECKED_LOW_LEVEL.split(" ")].sort(),
-  );
 });
 
 describe.each([
@@ -176,14 +164,6 @@ describe.each([
     for (const id of ["eUSD", -1, 0.5, "", 2n ** 64n])
       await expect(call(snapshot, "balance", id)).rejects.toThrow("expected tokenId");
   });
-});
-
-test("the low-level wallet rejects a key, which it cannot apply", async () => {
-  const wallet = new Wallet({ account: keys, ledger });
-  for (const [name, args] of Object.entries(LOW_LEVEL))
-    await expectRefusal(call(wallet, name, ...args, { idempotencyKey: "1" }), /does not accept/);
-  await expectRefusal(call(wallet, "send", { to: shop, amount: MOB, idempotencyKey: "1" }), /openWallet/);
-  expect((await wallet.balance()).total.value).toBe(12n * MOB);
 });
 
 test("the SDK's results are valid payees, goals and amounts", async () => {

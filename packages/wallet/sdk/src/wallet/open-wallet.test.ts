@@ -6,7 +6,6 @@ import type { Store } from "../store/store.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
 import { openWallet } from "./open-wallet.ts";
 import type { OpenWallet } from "./opened-wallet.ts";
-import { Wallet } from "./wallet.ts";
 
 const MOB = 10n ** 12n;
 const mnemonic = generateMnemonic();
@@ -30,9 +29,9 @@ const open = (on = store): Promise<OpenWallet> =>
   openWallet({ account: mnemonic, network: ledger, store: on });
 
 async function paidToBob(): Promise<bigint[]> {
-  const payee = new Wallet({ account: bob, ledger });
+  await using payee = await openWallet({ account: bob, network: ledger });
   await payee.sync();
-  return payee.outputs.map(({ amount }) => amount.value);
+  return payee.snapshot.outputs.map(({ amount }) => amount.value);
 }
 
 describe("an open wallet", () => {
@@ -57,10 +56,10 @@ describe("an open wallet", () => {
     expect(after.at(2n).balance().total).toBe(6n * MOB);
     // The earlier snapshot is unchanged.
     expect(before.balance().total).toBe(6n * MOB);
-    expect(after.activity().map(({ kind, amount }) => [kind, amount])).toEqual([
-      ["received", 3n * MOB],
-      ["received", 3n * MOB],
+    expect((await wallet.history()).entries.map(({ kind, amount }) => [kind, amount.value])).toEqual([
       ["sent", 2n * MOB],
+      ["received", 3n * MOB],
+      ["received", 3n * MOB],
     ]);
   });
 
