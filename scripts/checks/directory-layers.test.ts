@@ -24,6 +24,10 @@ test.each([
   ["payments/journal/a.ts", "../model/b.ts", 0],
   ["payments/journal/a.ts", "../b.ts", 1],
   ["account/a.ts", "../network/b.ts", 1],
+  ["payments/journal/record-codec.ts", "../../migrations/b.ts", 0],
+  ["payments/journal/a.ts", "../../migrations/b.ts", 1],
+  ["worker/a.ts", "../migrations/b.ts", 1],
+  ["migrations/a.ts", "./b.ts", 0],
 ])("an import in the SDK's %s from %s has %i violations", (path, target, count) => {
   const file = { path, source: `import { b } from "${target}";` };
   expect(checkFile("packages/wallet/sdk/src", file)).toHaveLength(count);

@@ -27,6 +27,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["errors/"],
     ["device-access/"],
     ["session/"],
+    ["migrations/"],
     ["credentials/", "masking/", "prices/", "privacy/", "recipients/", "sharing/", "sync/"],
     ["activity/", "gateway/", "ledger-device/", "notifications/"],
     ["spend/"],
@@ -75,6 +76,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["history/"],
     ["messages/"],
     ["chat/"],
+    ["migrations/"],
     ["wallet/"],
     ["files/", "key-store/", "ledger-device/"],
     ["internal-network.ts", "internal-values.ts"],
@@ -94,6 +96,29 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
   ],
 };
 
+/**
+ * The modules that open or decode stored data. No other module may import from `migrations/`, so that none can branch on a
+ * release. These may do so from any layer, because a migration builds the types of the layer that calls it.
+ */
+const MIGRATION_CALLERS: Readonly<Record<string, readonly string[]>> = {
+  "apps/wallet/src": [
+    "session/account-tracker.ts",
+    "session/device-alerts.ts",
+    "session/disclosures.ts",
+    "session/history.ts",
+  ],
+  "packages/wallet/sdk/src": [
+    "account/state/wallet-state.ts",
+    "sync/fog/fog-source.ts",
+    "payments/journal/record-codec.ts",
+    "payments/calls/saved-cancellations.ts",
+    "swaps/earmarks.ts",
+    "wallet/",
+  ],
+};
+
+const isMigration = (path: string) => path.startsWith("migrations/");
+
 /** Tests and stories may assemble a whole package. */
 const TEST_CODE = /\.test\.tsx?$|(^|\/)(testing\/|stories\.tsx$)/;
 
@@ -106,7 +131,14 @@ export function checkFile(sources: string, file: SourceFile): string[] {
   if (own === undefined)
     return [`${sources}/${path} is in no layer: expected one of ${layers.flat().join(", ")}`];
   const rank = layers.findIndex((row) => row.includes(own));
-  const allowed = [...layers.slice(0, rank).flat(), own];
+  const allowed = [
+    ...layers
+      .slice(0, rank)
+      .flat()
+      .filter((directory) => !isMigration(directory)),
+    own,
+  ];
+  if (MIGRATION_CALLERS[sources]?.some((caller) => path.startsWith(caller))) allowed.push("migrations/");
   return listTargets(file)
     .filter((target) => !allowed.some((directory) => target.startsWith(directory)))
     .map((target) => `${sources}/${path} imports ${target}, but may import only from ${allowed.join(", ")}`);
@@ -120,7 +152,7 @@ export function findDirectoryCycles(sources: string, files: readonly SourceFile[
     for (const target of listTargets(file)) {
       const to = target.split("/").slice(0, -1);
       const depth = from.findIndex((name, i) => name !== to[i]);
-      if (to[depth] === undefined) continue;
+      if (to[depth] === undefined || isMigration(target)) continue;
       const importer = from.slice(0, depth + 1).join("/");
       imports.set(
         importer,

@@ -263,7 +263,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
       "options.nextSubaddressIndex, !isNew)",
       "options.nextSubaddressIndex, false)",
     ],
-    ["../../sdk/src/account/state/wallet-state.ts", "start < findScanStart(decoded, start)", "false"],
+    ["../../sdk/src/account/state/wallet-state.ts", "start < decoded.firstBlock", "false"],
   ),
   // The status reports invoice funds as recoverable while their move is still pending.
   mutation("pending-move-is-recoverable", "wrongInvoice", [

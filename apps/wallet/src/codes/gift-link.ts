@@ -18,7 +18,7 @@ export interface LinkedCode {
   readonly isClaimLink: boolean;
 }
 
-/** Returns the route's code if it may be a gift. Release 0.2 and `mob:` handlers link gifts to `#/pay?code=`. */
+/** Returns the route's code if it may be a gift. A Send link can also hold one, as `mob:` handlers create them. */
 export function linkedCode({ path, query }: Route): LinkedCode | undefined {
   const code = query.get("code") ?? "";
   if (code === "") return undefined;

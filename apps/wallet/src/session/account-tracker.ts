@@ -1,13 +1,13 @@
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { PageSnapshot } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
+import { migratePayments } from "../migrations/payments.ts";
 import { isSameVault } from "../vault/identity.ts";
 import { type AccountRecord, openAccountRecord } from "../vault/records/account-record.ts";
 import type { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import { AccountHistory, type AccountHistoryOptions } from "./account-history.ts";
 import { DeviceAlerts } from "./device-alerts.ts";
-import { migrateLegacyPayments } from "./legacy-payments.ts";
 import { OwnOffers } from "./own-offers.ts";
 import { PaymentJournal } from "./payment-journal.ts";
 import { archivePayments, isChainChanged, startNextStore } from "./resync.ts";
@@ -294,7 +294,7 @@ export class AccountTracker {
 
   async #migrate(): Promise<void> {
     if (this.#isMigrated) return;
-    await migrateLegacyPayments({
+    await migratePayments({
       ...{ ...this.#options, record: this.record, isNewStore: this.#isNewStore },
       readHistory: () => this.#history.loadAll(),
       journal: this.#journal.all.value.values(),

@@ -43,7 +43,7 @@ async function resolveServed(hasVault: () => Promise<boolean>): Promise<NetworkR
   const { served, cached } = await loadServed();
   if (served === undefined) return { kind: "unknown" };
   const next = served.network ?? mainnet;
-  // Release 0.2 stored nothing if the server had no file, so a wallet without a cached result was on mainnet.
+  // A vault without a cached result counts as being on mainnet, which is the default if the server has no file.
   const isFirstUse = cached === undefined && !(await hasVault());
   const previous = isFirstUse ? next : (cached?.network ?? mainnet);
   return resolveChange(previous, next, () => cacheServedNetwork(served));

@@ -5,10 +5,10 @@
  */
 import type { HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
 import type { PageSnapshot } from "@mobilecoin-ts/sdk/worker";
+import { mayBeTakenOffer, omitRecognizedByAmount } from "../migrations/history.ts";
 import type { AccountRecord } from "../vault/records/account-record.ts";
 import type { VaultData, VaultRecord } from "../vault/records/vault-record.ts";
 import { measureEffect } from "./history.ts";
-import { joinTakenOffers } from "./known-swaps.ts";
 
 /** All of the account's entries in one block. */
 type Block = readonly LedgerEntry[];
@@ -125,16 +125,14 @@ function splitLines(stored: unknown): readonly string[] {
 }
 
 /** Returns the spends that this browser did not make, or none if the block is not watched. */
-function listSuspects(block: Block, { alertsFrom, warned, offers, hasTakenOffers }: AccountRecord): Block {
-  return block.filter(({ id, kind, origin, blockIndex, amount }) => {
+function listSuspects(block: Block, record: AccountRecord): Block {
+  const { alertsFrom, warned } = record;
+  return block.filter((entry) => {
+    const { kind, origin, blockIndex } = entry;
     const isWatched = (alertsFrom !== undefined && blockIndex >= alertsFrom) || warned.includes(blockIndex);
     if (!isWatched) return false;
     if (origin !== "unknown" || kind !== "sent") return origin === "otherDevice";
-    // To the SDK, this spend is indistinguishable from a taken offer that an earlier release deleted.
-    if (hasTakenOffers)
-      return joinTakenOffers(block, offers).some((entry) => entry.id === id && entry.kind === "sent");
-    // Release 0.2 recorded no offers, but a swap always returns another token.
-    return block.every((entry) => entry.amount.tokenId === amount.tokenId);
+    return !mayBeTakenOffer(entry, block, record);
   });
 }
 
@@ -155,16 +153,6 @@ function listUnrecognized(
   recognized: ReadonlySet<string>,
 ): readonly string[] {
   if (recognized.has(identifyBlock(block))) return [];
-  // Release 0.3 listed each spend by its amount and numbered equal ones. It also listed the browser's own.
-  const counts = new Map<string, number>();
-  const isListed = (entry: LedgerEntry) => {
-    const spend = `${entry.blockIndex}.${entry.amount.tokenId} ${measureEffect(entry).change}`;
-    const ordinal = counts.get(spend) ?? 0;
-    counts.set(spend, ordinal + 1);
-    return recognized.has(`${spend} ${ordinal}`);
-  };
-  return [...block.filter(({ origin }) => origin === "thisStore"), ...listSuspects(block, record)]
-    .filter((entry) => !isListed(entry))
-    .filter(({ origin }) => origin !== "thisStore")
-    .map(({ id }) => id);
+  const suspects = listSuspects(block, record);
+  return omitRecognizedByAmount(suspects, block, recognized, measureEffect).map(({ id }) => id);
 }

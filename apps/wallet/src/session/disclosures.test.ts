@@ -64,14 +64,20 @@ test("postpones a write during a payment, and retries one that fails", async () 
   expect([log.all.value, await readStored()]).toMatchObject([[{ times: 1 }], [{ times: 1 }]]);
 });
 
-test("logs a new offer outside the record that release 0.10 reads, and clears both", async () => {
+test("shows the offers that release 0.11 logged separately, adds none to them, and clears both records", async () => {
   const { log, stored, readStored } = await openLog();
-  for (const action of ["pay", "createOffer", "merge"] as const) {
-    log.note(action, "fog.example");
-    await vi.advanceTimersByTimeAsync(1_000);
-  }
-  expect((await readStored()).map(({ action }) => action)).toEqual(["merge", "createOffer", "pay"]);
-  expect(stored.get("disclosures")).not.toContain("createOffer");
+  log.note("pay", "fog.example");
+  await vi.advanceTimersByTimeAsync(1_000);
+  const released = JSON.stringify([{ at: Date.now(), action: "createOffer", who: "earlier", times: 1 }]);
+  stored.set("offer-disclosures", released);
+  await log.refresh("offer-disclosures");
+  await vi.advanceTimersByTimeAsync(1_000);
+  log.note("createOffer", "later");
+  await vi.advanceTimersByTimeAsync(1_000);
+
+  for (const all of [log.all.value, await readStored()])
+    expect(all.map(({ who }) => who)).toEqual(["later", "earlier", "fog.example"]);
+  expect(stored.get("offer-disclosures")).toBe(released);
   await log.clear();
   expect(await readStored()).toEqual([]);
 });

@@ -1,7 +1,8 @@
 import { list, mapped, refuseValue, type Shape, struct, text, u32 } from "@mobilecoin-ts/documents";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { batch, computed, signal } from "@preact/signals";
-import { moment, type VaultData, VaultRecord } from "../vault/records/vault-record.ts";
+import { openDisclosureRecord } from "../migrations/disclosures.ts";
+import { moment, type VaultData } from "../vault/records/vault-record.ts";
 import type { Disclosure, Disclosures } from "./session.ts";
 
 const ACTIONS: readonly Disclosure["action"][] = [
@@ -18,7 +19,7 @@ const ACTIONS: readonly Disclosure["action"][] = [
   "rates",
 ];
 
-/** The maximum number of log entries in a record. Older ones are dropped. */
+/** The maximum number of log entries. Older ones are dropped. */
 const MAX_ENTRIES = 500;
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -64,37 +65,7 @@ export async function openDisclosures(
   vault: VaultData,
   isBusy: () => Promise<boolean>,
 ): Promise<OpenDisclosures> {
-  // Release 0.10 cannot open a "disclosures" record with an action that it does not know, so new offers have their own.
-  const [main, offers] = await Promise.all([
-    openLog(vault, "disclosures", isBusy),
-    openLog(vault, "offer-disclosures", isBusy),
-  ]);
-  const logs = [main, offers];
-  const runOnAll = async (run: (log: OpenDisclosures) => Promise<void>) => {
-    await Promise.all(logs.map(run));
-  };
-  return {
-    all: computed(() => logs.flatMap(({ all }) => all.value).sort((a, b) => b.at.getTime() - a.at.getTime())),
-    note: (action, who) => (action === "createOffer" ? offers : main).note(action, who),
-    clear: () => runOnAll((log) => log.clear()),
-    store: () => runOnAll((log) => log.store()),
-    storeWhenIdle: () => {
-      for (const log of logs) log.storeWhenIdle();
-    },
-    close: () => {
-      for (const log of logs) log.close();
-    },
-    refresh: (changedKind) => runOnAll((log) => log.refresh(changedKind)),
-  };
-}
-
-/** Opens the part of the log that is stored in the vault record `kind`. */
-async function openLog(
-  vault: VaultData,
-  kind: string,
-  isBusy: () => Promise<boolean>,
-): Promise<OpenDisclosures> {
-  const record = await VaultRecord.open(vault, kind, disclosuresShape, []);
+  const record = await openDisclosureRecord(vault, disclosuresShape);
   const unsaved = signal<readonly Disclosure[]>([]);
   /** The log as the current write will leave it. */
   const saving = signal<readonly Disclosure[] | undefined>(undefined);
@@ -144,7 +115,7 @@ async function openLog(
     clear: () =>
       writes.run(() => {
         unsaved.value = [];
-        return record.change(() => []);
+        return record.clear();
       }),
     store,
     storeWhenIdle,

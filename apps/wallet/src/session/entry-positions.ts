@@ -12,9 +12,9 @@ interface Row {
 }
 
 /**
- * Returns the positions of each of a block's entries, as `BLOCK.TOKEN.ORDINAL`. Releases 0.2 and 0.3 stored notes under
- * them, and exports use them as ids. They number the rows of `snapshot.activity`, which follow the block's outputs, and
- * consensus sorts those by public key. A swap or a self-transfer has several rows, and its outgoing row comes first.
+ * Returns the positions of each of a block's entries, as `BLOCK.TOKEN.ORDINAL`. Exports use them as ids, so they never
+ * change. The rows follow the block's outputs, which consensus sorts by public key. A swap or a self-transfer has several
+ * rows, and its outgoing row comes first.
  */
 export function listPositions(block: readonly LedgerEntry[]): readonly (readonly string[])[] {
   const rows = block.map(listRows);

@@ -1,10 +1,11 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { HistoryKind, HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
 import { isCancellationEntry } from "@mobilecoin-ts/sdk/internal";
+import { joinTakenOffers, listFormerNoteKeys } from "../migrations/history.ts";
 import type { AccountRecord } from "../vault/records/account-record.ts";
 import type { Contact } from "../vault/records/contact-records.ts";
 import { listPositions } from "./entry-positions.ts";
-import { joinSwaps, joinTakenOffers } from "./known-swaps.ts";
+import { joinSwaps } from "./known-swaps.ts";
 import { formatChangeNoteKey, noteOfAddress } from "./notes.ts";
 import type { EntryCategory, HistoryEntry } from "./session.ts";
 
@@ -116,9 +117,7 @@ function findNote(
   const byPriority = [
     [noteKey],
     byOutput,
-    positions.map((position) => `${name} ${position}`),
-    // Release 0.2 did not include the account's name.
-    positions,
+    ...listFormerNoteKeys(name, positions),
     paymentId === undefined ? [] : [paymentId],
     outputKeys.map(formatChangeNoteKey),
   ].map((keys) => keys.filter((key) => notes.has(key)));

@@ -1,10 +1,10 @@
 /**
- * The ledger shows a swap as an unrelated spend and income. Only the SDK's store links them, but backups omit it and
- * release 0.3 deleted taken offers from it. The vault's records restore the link without changing any balance.
+ * The ledger shows a swap as an unrelated spend and income. Only the SDK's store links them, but backups omit it.
+ * The vault's records restore the link without changing any balance.
  */
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
-import type { KnownSwap, OwnOffer } from "../vault/records/account-record.ts";
+import type { KnownSwap } from "../vault/records/account-record.ts";
 
 type Block = readonly LedgerEntry[];
 
@@ -13,30 +13,8 @@ export function joinSwaps(block: Block, swaps: readonly KnownSwap[]): Block {
   return swaps.reduce(joinSwap, block);
 }
 
-/** Returns a block's entries, with one entry for each of release 0.3's taken offers whose price the block paid. */
-export function joinTakenOffers(block: Block, offers: readonly OwnOffer[]): Block {
-  return offers.reduce(
-    (entries, { bytes, fromBlock = 0n, untilBlock = 0n, terms: { gives, wants, partial } }) => {
-      if (bytes !== undefined) return entries;
-      const spend = findSpend(entries, gives.tokenId);
-      if (spend === undefined || spend.blockIndex < fromBlock || spend.blockIndex >= untilBlock)
-        return entries;
-      const income = listIncome(entries, wants.tokenId).find(({ amount }) =>
-        partial ? amount.value <= wants.value : amount.value === wants.value,
-      );
-      if (income === undefined) return entries;
-      const convert = (paid: bigint) =>
-        paid < wants.value ? (paid * gives.value) / wants.value : gives.value;
-      // Partial fills round in the taker's favor by less than one unit.
-      const isCovered = spend.amount.value <= convert(income.amount.value + 1n);
-      const amount = isCovered ? spend.amount : { ...gives, value: convert(income.amount.value) };
-      return joinSwap(entries, { ...income, amount, proceeds: income.amount });
-    },
-    block,
-  );
-}
-
-function joinSwap(block: Block, { id, blockIndex, amount, proceeds, outputKeys }: KnownSwap): Block {
+/** Returns a block's entries, with the swap in place of its spend and its income if the block has both. */
+export function joinSwap(block: Block, { id, blockIndex, amount, proceeds, outputKeys }: KnownSwap): Block {
   if (block[0]?.blockIndex !== blockIndex) return block;
   const spend = findSpend(block, amount.tokenId);
   const income = listIncome(block, proceeds.tokenId).find((entry) =>
@@ -62,13 +40,14 @@ function joinSwap(block: Block, { id, blockIndex, amount, proceeds, outputKeys }
   });
 }
 
-function findSpend(block: Block, tokenId: bigint): LedgerEntry | undefined {
+/** Returns the entry for a block's unexplained spends of a token. */
+export function findSpend(block: Block, tokenId: bigint): LedgerEntry | undefined {
   return block.find(
     ({ kind, fee, amount }) => kind === "sent" && fee === undefined && amount.tokenId === tokenId,
   );
 }
 
-function listIncome(block: Block, tokenId: bigint): Block {
+export function listIncome(block: Block, tokenId: bigint): Block {
   return block.filter(({ kind, amount }) => kind === "received" && amount.tokenId === tokenId);
 }
 

@@ -185,7 +185,7 @@ export type HistoryEntry = ActivityEntry & {
   readonly name: string | undefined;
   /** The key of the entry's note. Unlike `id`, it is unique across accounts and networks. */
   readonly noteKey: string;
-  /** The other keys under which the entry has a note, such as those of earlier releases. Editing the note clears them. */
+  /** The other keys under which the entry has a note, such as its payment's id. Editing the note clears them. */
   readonly otherNoteKeys: readonly string[];
   /** The user's note, stored on this device and in its backups. */
   readonly note: string | undefined;

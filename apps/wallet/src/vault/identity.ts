@@ -1,6 +1,6 @@
 /**
- * Identifies one generation of a vault without unlocking it. A restored backup is a different generation. A vault from
- * an earlier release has no generation id, and is identified by its keyring and the names of its encrypted records,
+ * Identifies one generation of a vault without unlocking it. A restored backup is a different generation. A vault without
+ * a generation id is identified by its keyring and the names of its encrypted records,
  * which survive a password change.
  */
 export type VaultIdentity = readonly string[];

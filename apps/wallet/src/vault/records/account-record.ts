@@ -16,9 +16,9 @@ import { type VaultData, VaultRecord } from "./vault-record.ts";
 /** A swap offer that the user created. The journal has no entry for it, because the taker sends the transaction. */
 export interface OwnOffer {
   readonly terms: SwapTerms;
-  /** The encoded offer. Release 0.3 kept taken offers without it. */
+  /** The encoded offer. Undefined once it is taken; see `joinTakenOffers`. */
   readonly bytes: Uint8Array | undefined;
-  /** The blocks in which the offer may have been taken, excluding `untilBlock`. Only release 0.3 recorded them. */
+  /** The blocks in which the offer may have been taken, excluding `untilBlock`. See `joinTakenOffers`. */
   readonly fromBlock?: bigint | undefined;
   readonly untilBlock?: bigint | undefined;
 }
@@ -44,7 +44,7 @@ export interface AccountRecord {
   readonly journal:
     | { readonly cursor: bigint; readonly id: string; readonly ids: readonly string[] }
     | undefined;
-  /** The payments that release 0.3 recognized, until `DeviceAlerts` has moved them to its own record. */
+  /** The recognized spends that `DeviceAlerts` has yet to move to its own record. */
   readonly recognized: readonly string[];
   /** The origin of the vault that last opened the account. A restored backup has a different origin. */
   readonly vault: readonly string[];
@@ -53,7 +53,7 @@ export interface AccountRecord {
   /** The ids of the payments that the user canceled after their transactions may have left the wallet. */
   readonly canceled: readonly string[];
   readonly offers: readonly OwnOffer[];
-  /** Whether release 0.3 created the record, so that `offers` has the taken offers that its SDK deleted. */
+  /** Whether `offers` has the taken offers that the SDK's store lacks. See `mayBeTakenOffer`. */
   readonly hasTakenOffers: boolean;
   readonly swaps: readonly KnownSwap[];
   /** The number of resyncs after a replaced or reverted chain, if there were any. It selects the SDK's store. */

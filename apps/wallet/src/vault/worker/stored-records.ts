@@ -29,7 +29,7 @@ function randomId(): Uint8Array {
   return crypto.getRandomValues(new Uint8Array(ID_LENGTH));
 }
 
-/** A vault from an earlier release has no generation, and its origin is all zeros. */
+/** Returns the origin in a generation id, or all zeros for a vault without one. */
 function originOf(generation: Uint8Array | undefined): Uint8Array {
   return generation?.subarray(0, ID_LENGTH) ?? new Uint8Array(ID_LENGTH);
 }

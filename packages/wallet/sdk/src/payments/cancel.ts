@@ -149,7 +149,7 @@ export async function readKey(
     // The stored terms can reveal a copied lock, or a legacy lock on any subaddress.
     if (verdict.key === "contested" || (state === "cancelled" && verdict.key === "reused"))
       throw keyContested();
-    // A transaction that was adopted, or built by release 0.2, may lack the lock and can then still land.
+    // A transaction that was adopted, or that has only a legacy lock, may lack the lock and can then still land.
     if (state === "cancelled" && !isCancelled(record)) return "open";
   }
   if (state === "contested") throw keyContested();

@@ -13,6 +13,7 @@ import { Journal } from "./journal/journal.ts";
 import {
   acceptsTerms,
   explainStop,
+  isBeingSent,
   isCancelled,
   isStoppedFor,
   needsTransaction,
@@ -117,15 +118,6 @@ export class Pipeline {
   /** Loads the open payments that earlier or concurrent processes have stored, and resumes those that stay pending. */
   async reload(): Promise<void> {
     await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
-    // Release 0.5 stored a cancellation without a cancel request.
-    for (const record of [...this.journal.open.values()].filter(isBeingSent)) {
-      const payment = record.cancels === undefined ? undefined : this.journal.open.get(record.cancels);
-      if (payment === undefined || payment.cancelRequest !== undefined) continue;
-      // Another process may have seen the cancellation expire, and reopened the payment.
-      if (!isBeingSent(await this.journal.find(record.id))) continue;
-      // A full store must still open. Both transactions are then sent, and the ledger accepts only one.
-      await this.stop(payment.id).catch(() => {});
-    }
     this.#takeover?.reviewAll();
   }
 
@@ -483,10 +475,6 @@ export class Pipeline {
   async hasSweep(id: string): Promise<boolean> {
     return (await findSweep(this.#options.records, id)) !== undefined;
   }
-}
-
-function isBeingSent(record: PaymentRecord | undefined): boolean {
-  return record?.state.kind === "pending" || record?.state.kind === "waiting";
 }
 
 function mayPay(record: PaymentRecord, { terms }: Intent): boolean {

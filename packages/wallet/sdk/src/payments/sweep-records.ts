@@ -7,7 +7,7 @@ import type { PaymentTerms } from "./model/terms.ts";
 interface SweepRecord {
   readonly amount: bigint;
   readonly terms: string;
-  /** The payee, or undefined if release 0.5 stored the record. `tokenId` is then meaningless. */
+  /** The payee, or undefined if the record does not state one. `tokenId` is then meaningless. */
   readonly recipient: PublicAddress | undefined;
   readonly tokenId: bigint;
 }

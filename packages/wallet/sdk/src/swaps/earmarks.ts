@@ -8,9 +8,9 @@ import { f, message } from "@mobilecoin-ts/wire";
 import type { AccountSource } from "../account/account-source.ts";
 import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
+import { readFormerOffers } from "../migrations/offers.ts";
 import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { readLegacyOffers } from "./legacy-swaps.ts";
 import { hasExpired, isSameOffer, OfferLog, readTombstone } from "./offer-log.ts";
 
 /** The record kind for the single record that lists the account's offers. */
@@ -64,7 +64,7 @@ export class GiftsAndOffers implements Earmarks {
   async load(): Promise<boolean> {
     const bytes = await this.#records.get(OFFERS, "");
     const offers =
-      bytes === undefined ? await readLegacyOffers(this.#records) : offersCodec.decode(bytes).offers;
+      bytes === undefined ? await readFormerOffers(this.#records) : offersCodec.decode(bytes).offers;
     await this.#source.outputs.load(offers.map(sciKeyImage));
     this.#remember(offers);
     return bytes === undefined || this.offers.length < offers.length;
@@ -88,7 +88,7 @@ export class GiftsAndOffers implements Earmarks {
 
   async #store(added: Offers, usesOwnFog = false): Promise<void> {
     const { outputs } = this.#source;
-    // Earlier releases did not log their offers, so log the closed ones before they leave the list.
+    // A listed offer may be missing from the log, so log the closed ones before they leave the list.
     const closed = [...this.#offers.values()].flat().filter((offer) => !this.#isOpen(offer));
     for (const offer of [...closed, ...added]) {
       await this.log.add(

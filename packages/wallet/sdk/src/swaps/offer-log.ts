@@ -60,7 +60,7 @@ export class OfferLog {
   readonly #findListed: (keyImage: string) => OfferedOutput["offers"];
   #firstBlock = 0n;
 
-  /** @param findListed Looks up a hex key image in the list of open offers. Earlier releases wrote only that list. */
+  /** @param findListed Looks up a hex key image in the list of open offers, which may have offers that the log lacks. */
   constructor(records: WalletRecords, findListed: (keyImage: string) => OfferedOutput["offers"]) {
     this.#records = records;
     this.#findListed = findListed;
@@ -70,7 +70,7 @@ export class OfferLog {
   async start(blockCount: bigint): Promise<void> {
     let stored = await this.#records.get(OFFERED, "");
     if (stored === undefined) {
-      // The wallet has not loaded the state of an earlier release if it rescans, or has moved between Fog and a ledger.
+      // The wallet has not loaded the stored state if it rescans, or has moved between Fog and a ledger.
       const synced = await readSyncedBlockCount(this.#records);
       const initial = startCodec.encode({ firstBlock: synced > blockCount ? synced : blockCount });
       // A wallet must still open if its store is full or read-only. The next one to open it repeats the write.
@@ -79,7 +79,7 @@ export class OfferLog {
     this.#firstBlock = stored ? startCodec.decode(stored).firstBlock : blockCount;
   }
 
-  /** Returns whether the log has every offer that this block may have taken. Releases 0.2 and 0.3 deleted taken offers. */
+  /** Returns whether the log has every offer that this block may have taken. */
   covers(blockIndex: bigint): boolean {
     return blockIndex >= this.#firstBlock;
   }

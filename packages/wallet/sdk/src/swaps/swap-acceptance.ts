@@ -1,9 +1,17 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { EmptyMemoBuilder, type SignedContingentInput, sciKeyImage } from "@mobilecoin-ts/transaction";
+import { idOfSpending } from "../payments/model/payment-ids.ts";
 import { requiredOutputsOf } from "../payments/plan/inputs.ts";
 import type { Intent } from "../payments/plan/intent.ts";
-import { deriveLegacySwapId } from "./legacy-swaps.ts";
 import type { SwapTerms } from "./swap-terms.ts";
+
+/**
+ * Returns the start of an acceptance's payment id. The ledger also has acceptances whose locks derive from this short id
+ * alone, so it never changes.
+ */
+export function deriveShortSwapId(offer: SignedContingentInput, received: bigint): string {
+  return `${idOfSpending("swap", sciKeyImage(offer))} ${received}`;
+}
 
 /**
  * Returns an intent that accepts all or part of an offer. The account receives the offered amount minus the fee. It
@@ -20,7 +28,7 @@ export function acceptanceIntent(
   return {
     // The id includes a required output's public key, because a maker can offer the same output several times with
     // different payees.
-    id: `${deriveLegacySwapId(offer, gives.value)} ${bytesToHex(requiredOutputsOf(offer)[0]?.publicKey ?? new Uint8Array(0))}`,
+    id: `${deriveShortSwapId(offer, gives.value)} ${bytesToHex(requiredOutputsOf(offer)[0]?.publicKey ?? new Uint8Array(0))}`,
     keyImage: sciKeyImage(offer),
     terms: { purpose: "swap", tokenId: wants.tokenId, amount: wants.value, recipients: [], detail },
     taken: { offer, change, tokenId },

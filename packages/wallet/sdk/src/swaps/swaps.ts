@@ -24,9 +24,8 @@ import { historyMemos, sweepIntent } from "../payments/plan/intent.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { TokenSource } from "../tokens.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
-import { deriveLegacySwapId } from "./legacy-swaps.ts";
 import { hasExpired, isSameOffer, readTombstone } from "./offer-log.ts";
-import { acceptanceIntent } from "./swap-acceptance.ts";
+import { acceptanceIntent, deriveShortSwapId } from "./swap-acceptance.ts";
 import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
 import { readOffer, type SwapTerms, termsOf } from "./swap-terms.ts";
@@ -364,13 +363,13 @@ export class Swaps {
       throw unavailable(state);
     const payOrFind = () =>
       pay(intent, waiting).catch((error: unknown) => {
-        // Release 0.2 may have accepted this offer under its legacy payment id. The offer's input is already spent,
+        // The account may have accepted this offer under its short payment id. The offer's input is already spent,
         // so trying that id cannot pay twice.
         const isSpent = error instanceof SdkError && error.code === "SpentByAnotherPayment";
         if (!isSpent) throw error;
         return offerStateOf(this.#core, taken, terms).then((now) =>
           now === "taken"
-            ? pay({ ...intent, id: deriveLegacySwapId(taken, terms.gives.value) }, waiting)
+            ? pay({ ...intent, id: deriveShortSwapId(taken, terms.gives.value) }, waiting)
             : Promise.reject(error),
         );
       });

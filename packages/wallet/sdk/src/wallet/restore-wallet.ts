@@ -3,6 +3,7 @@ import type { AccountSource } from "../account/account-source.ts";
 import { HistoryArchive } from "../account/archive/history-archive.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf } from "../account/state/account-records.ts";
 import { isCodedError } from "../error.ts";
+import { readFormerFogState } from "../migrations/account-state.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import { openSource, type SourceOptions } from "../sync/open-source.ts";
 import { OpenWallet } from "./opened-wallet.ts";
@@ -32,10 +33,9 @@ export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet
     loadIssued(records, recordIdOf(true), external),
     loadIssued(records, recordIdOf(false), external),
   ]);
-  // Release 0.2 stored a Fog wallet's state under the empty id.
   const stored = options.rescan
     ? undefined
-    : (own ?? (isOverFog ? await records.get(ACCOUNT_STATE, "") : undefined));
+    : (own ?? (isOverFog ? await readFormerFogState(records) : undefined));
   const source = await openStored({ ...options, issued: { overFog, overLedger } }, stored);
   const wallet = new OpenWallet({ ...options, source });
   await wallet.resume();

@@ -25,7 +25,7 @@ export type HistoryKey = Uint8Array | BlockIndex;
 export interface ChunkSummary {
   /** The BLAKE2b-256 hash of the chunk's body. */
   readonly digest: Uint8Array;
-  /** Undefined in a chunk that release 0.3 stored. */
+  /** Undefined if the blocks are unknown. */
   readonly span?: { readonly first: BlockIndex; readonly last: BlockIndex } | undefined;
 }
 

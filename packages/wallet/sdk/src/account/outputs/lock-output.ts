@@ -12,7 +12,7 @@ export function isUnusedMemo(memoPayload: Uint8Array): boolean {
   return memoPayload[0] === 0 && memoPayload[1] === 0;
 }
 
-/** Returns whether a memo payload ends with a payment tag (see `Stamp`). Release 0.2 did not write these tags. */
+/** Returns whether a memo payload ends with a payment tag (see `Stamp`). A legacy lock has no tag. */
 export function hasPaymentTag(memoPayload: Uint8Array): boolean {
   return memoPayload.subarray(TAG_OFFSET).some((byte) => byte !== 0);
 }
@@ -38,7 +38,7 @@ export interface Lock {
   /** The output's public key, 32 bytes. */
   readonly publicKey: Uint8Array;
   readonly blockIndex: bigint;
-  /** @internal Distinguishes a payment from its cancellation. Releases before 0.8 did not store it. */
+  /** @internal Distinguishes a payment from its cancellation. Undefined if the terms are unknown. */
   readonly terms?: LockTerms | undefined;
 }
 

@@ -50,7 +50,7 @@ export class SubaddressFinder {
       : undefined;
   }
 
-  /** Returns the index that the memo of change records. Older change records none, so it is searched for. */
+  /** Returns the index that the memo of change records. If it records none, the index is searched for. */
   #findChange(memoPayload: Uint8Array, spendPublicKey: Uint8Array): bigint | undefined {
     const isChange = isUnusedMemo(memoPayload) ? hasPaymentTag(memoPayload) : isDestinationMemo(memoPayload);
     if (!this.#isEnabled || !isChange) return undefined;

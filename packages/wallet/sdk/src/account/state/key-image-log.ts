@@ -67,8 +67,7 @@ export class KeyImageLog {
   #storedCount: number;
 
   constructor(blocks: readonly LoggedBlock[], link = NO_LINK) {
-    // Releases 0.4 and 0.5 logged blocks out of order after a switch from Fog.
-    this.#blocks = [...blocks].sort((a, b) => Number(a.blockIndex - b.blockIndex));
+    this.#blocks = [...blocks];
     this.#link = link;
     this.#byteCount = blocks.reduce((sum, { packed }) => sum + packed.length, 0);
     this.#storedCount = link.chunkCount;

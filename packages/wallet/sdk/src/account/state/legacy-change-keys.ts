@@ -17,7 +17,7 @@ export interface StoredChangeKeys {
   readonly withUnusedMemo: number;
 }
 
-/** Tracks the subaddresses that release 0.2 may have used for change, by their spend public keys. */
+/** Tracks the subaddresses whose change may be a legacy lock (see `legacyLockOf`), by their spend public keys. */
 export class ChangeKeys {
   /** The keys in hex. */
   readonly #keys: Set<string>;

@@ -40,7 +40,7 @@ export type AccountOutput =
 
 /** The part of the stored state that all sources share. */
 export interface StoredOutputs {
-  /** The unspent outputs. In a state saved by release 0.2, this list also contains spent outputs and locks. */
+  /** The unspent outputs. Any spent outputs and locks in this list move to the history when it is loaded. */
   readonly outputs: readonly WalletTxOut[];
   readonly unclaimed: readonly UnclaimedTxOut[];
   readonly history: StoredHistory;

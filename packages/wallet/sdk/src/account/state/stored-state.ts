@@ -31,28 +31,25 @@ import { type SpendCheck, spendCheckCodec } from "./spend-checks.ts";
 export interface StoredState extends StoredOutputs {
   readonly blockCount: BlockCount;
   readonly txOutCount: bigint;
-  /** The block at which scanning started. Release 0.2 did not store it. */
+  /** The block at which scanning started. Undefined if it is unknown. */
   readonly firstBlock: BlockIndex | undefined;
   /** The public key of the ledger's first output, 32 bytes; empty if block 0 was not read. */
   readonly firstPublicKey: Uint8Array;
-  /** The public key of the first output in the newest scanned block. Empty if there is none, and before release 0.4. */
+  /** The public key of the first output in the newest scanned block. Empty if there is none, or if it is unknown. */
   readonly newestPublicKey: Uint8Array;
   /** The tracked subaddresses. */
   readonly subaddresses: readonly IndexRange[];
   /** The outputs whose key images are unknown because the wallet does not have the spend key. */
   readonly unverified: readonly SubaddressTxOut[];
-  /** The background scan's unfinished checks of `unverified` outputs. Releases up to 0.9 did not store them. */
+  /** The background scan's unfinished checks of `unverified` outputs. */
   readonly spendChecks: readonly SpendCheck[];
   /** The number of key images that signers have supplied. These key images cannot be recovered from the network. */
   readonly verifiedCount: bigint;
   /** The part of the `KeyImageLog` that is in memory. */
   readonly keyImages: readonly LoggedBlock[];
-  /** The rest of that log. Undefined if `keyImages` is the whole log, and in states from release 0.5 or earlier. */
+  /** The rest of that log. Undefined if `keyImages` is the whole log, or if the log has a gap. */
   readonly logLink?: LogLink | undefined;
-  /**
-   * The first block whose key images are needed but missing from `keyImages`, or 0 if none are missing. Releases before
-   * 0.4 did not store it.
-   */
+  /** The first block whose key images are needed but missing from `keyImages`, or 0 if none are missing. */
   readonly firstUnlogged?: bigint | undefined;
   /** The state of the Fog client; undefined for a wallet that reads blocks. */
   readonly fog: Uint8Array | undefined;
@@ -60,7 +57,7 @@ export interface StoredState extends StoredOutputs {
   readonly recoveredBlockCount: BlockCount;
   /** For a wallet that uses Fog, the block count that the recovery scan has reached. */
   readonly scannedBlockCount: BlockCount;
-  /** The number of recoveries that have replaced a Fog wallet's outputs. Releases before 0.8 did not store it. */
+  /** The number of recoveries that have replaced a Fog wallet's outputs. */
   readonly recoveryCount?: bigint | undefined;
   /** If a recovery is waiting for its spend check, the block count that the Fog client must reach to complete it. */
   readonly replacesAt?: BlockCount | undefined;
@@ -94,7 +91,7 @@ const FOG_VERSION = 2;
  */
 const FIRST_LEDGER_VERSION = 16;
 const LEDGER_VERSION = 18;
-/** The versions of states that refer to archived chunks. Release 0.3 rejects them, because it would miss those chunks. */
+/** The versions of states that refer to archived chunks. A reader that would miss those chunks rejects them. */
 const PAGED_FOG_VERSION = 3;
 const PAGED_LEDGER_VERSION = 19;
 const FOG_VERSIONS = [FOG_VERSION, PAGED_FOG_VERSION];

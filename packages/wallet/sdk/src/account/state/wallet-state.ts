@@ -3,6 +3,7 @@ import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, decryptMemo, scanTxOuts } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../../error.ts";
+import { type LedgerState, migrateLedgerState } from "../../migrations/account-state.ts";
 import { preventProxy } from "../../prevent-proxy.ts";
 import {
   type CheckedOutputs,
@@ -32,7 +33,6 @@ import type { IndexRange } from "../subaddresses/index-ranges.ts";
 import { rangeOf, SubaddressBook, type Subaddresses } from "../subaddresses/subaddress-book.ts";
 import type { Coverage } from "./coverage.ts";
 import { KeyImageLog, type Spending, type Spends } from "./key-image-log.ts";
-import { findScanStart } from "./legacy-scan-start.ts";
 import { OwnedOutputs } from "./owned-outputs.ts";
 import type { CheckResult } from "./spend-checks.ts";
 import {
@@ -67,7 +67,7 @@ export class WalletState extends OwnedOutputs {
   /** @internal Whether the source queries Fog for the spends that `verify` cannot find. */
   isWatchedOverFog = false;
   /**
-   * @internal The first block that is missing from an older release's log, or 0. Outputs may have been added on the
+   * @internal The first block that is missing from the stored log, or 0. Outputs may have been added on the
    * basis of that log, so the source checks all unspent outputs once, and then resets this value.
    */
   recheckFrom: bigint;
@@ -108,18 +108,18 @@ export class WalletState extends OwnedOutputs {
     ledger?: { readonly localLedger?: LocalLedger | undefined; readonly scansInBackground?: boolean },
   ) {
     const view = viewKeyOf(account);
-    const decoded = stored === undefined ? undefined : decodeStoredState(view, stored);
+    const start = firstBlock ?? 0n;
+    const decoded = stored && migrateLedgerState(decodeStoredState(view, stored), start);
     // Restart the scan if the stored state came from a Fog wallet or starts after `firstBlock`, because it may be
     // missing outputs. Also restart if the spend key would verify outputs whose spends cannot be looked up.
-    const start = firstBlock ?? 0n;
-    const known =
+    const known: LedgerState =
       decoded === undefined ||
       decoded.fog !== undefined ||
       (account instanceof AccountKey &&
         ledger === undefined &&
         decoded.unverified.length > 0 &&
         (decoded.firstUnlogged ?? 0n) > 0n) ||
-      (firstBlock !== undefined && start < findScanStart(decoded, start))
+      (firstBlock !== undefined && start < decoded.firstBlock)
         ? { ...EMPTY_STATE, blockCount: start, firstBlock: start, subaddresses: decoded?.subaddresses ?? [] }
         : decoded;
     super(view, known);
@@ -133,11 +133,9 @@ export class WalletState extends OwnedOutputs {
     this.#localLedger = ledger?.localLedger;
     this.scansInBackground = ledger?.scansInBackground === true;
     this.keyImageLog = new KeyImageLog(known.keyImages, known.logLink);
-    this.recheckFrom = known.logLink === undefined ? (known.firstUnlogged ?? inferFirstUnlogged(known)) : 0n;
+    this.recheckFrom = known.recheckFrom ?? 0n;
     const discardsLog = ledger !== undefined && this.recheckFrom > 0n;
-    // If the gap is only inferred, the wallet still opens with the outputs that the log accounts for.
-    const mayBeComplete = known.firstUnlogged === undefined && known.keyImages.length > 0;
-    if (discardsLog && !mayBeComplete) this.keyImageLog.restart(known.blockCount);
+    if (discardsLog && !known.mayHaveWholeLog) this.keyImageLog.restart(known.blockCount);
     this.#blockCount = known.blockCount;
     this.#txOutCount = known.txOutCount;
     this.#verifiedCount = known.verifiedCount;
@@ -145,10 +143,9 @@ export class WalletState extends OwnedOutputs {
     this.recovery = { recoveryCount, continuesAt, scan: () => recovery };
     this.#firstPublicKey = known.firstPublicKey;
     this.#newest = { outputs: [{ publicKey: known.newestPublicKey }] };
-    this.#firstBlock = findScanStart(known, start);
+    this.#firstBlock = known.firstBlock;
     for (const output of known.unclaimed) this.#addUnclaimed(output);
-    // If the spend key is now available, the stored unverified outputs are verified. In a state saved by
-    // release 0.2, those outputs include locks.
+    // If the spend key is now available, the stored unverified outputs are verified. They may include locks.
     this.#addEarlierOutputs(
       known.unverified.filter(({ found, subaddressIndex }) => !this.#takeIfLock(found, subaddressIndex)),
     );
@@ -400,7 +397,7 @@ export class WalletState extends OwnedOutputs {
   ): Promise<bigint | undefined> {
     if (this.hasCompleteLog) return undefined;
     const log = new KeyImageLog([]);
-    // An older release's gap can affect any output.
+    // A gap in the stored log can affect any output.
     const from = this.recheckFrom > 0n ? this.#firstBlock : this.#firstUnlogged;
     let next = from;
     log.restart(from);
@@ -750,14 +747,4 @@ export class WalletState extends OwnedOutputs {
     const output = this.findUnspent(keyImage);
     if (output !== undefined) this.put({ ...output, ...spending });
   }
-}
-
-/**
- * Infers `firstUnlogged` for a state from an older release. A block that pays the account has key images unless it
- * mints, so if none were logged for it, the block probably came from Fog. A wrong guess only costs a lookup.
- */
-function inferFirstUnlogged({ unclaimed, unverified, keyImages }: StoredState): bigint {
-  const logged = new Set(keyImages.map(({ blockIndex }) => blockIndex));
-  const blocks = [...unclaimed, ...unverified.map(({ found }) => found)].map(({ blockIndex }) => blockIndex);
-  return blocks.every((block) => logged.has(block)) ? 0n : blocks.sort((a, b) => Number(a - b))[0]! + 1n;
 }

@@ -14,7 +14,7 @@ export interface ExternalSubaddresses {
   readonly queried: Pick<ReadonlySet<bigint>, "has" | "keys">;
 }
 
-/** Returns stored ranges without the external ones, which release 0.4 also stored. */
+/** Returns stored ranges without the external ones, which the caller stores. */
 export function omitExternal(
   ranges: readonly IndexRange[],
   external?: ExternalSubaddresses,

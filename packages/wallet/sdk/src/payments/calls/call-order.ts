@@ -97,7 +97,7 @@ async function isReplaced(
     if (call !== undefined && matchesCall(call, intent) && !(await isWithdrawn(context, id))) return true;
   }
 
-  // Release 0.7 recorded no order, so any other call or payment may be later than one of its calls.
+  // If the call has no recorded position, any other call or payment may be later.
   if (index < 0) {
     let matches = 0;
     for await (const call of listCallRecords(records))

@@ -3,6 +3,7 @@
  * belongs to one stop: a later stop or a new request ends it. The wallet never sends a saved cancellation automatically.
  */
 import { f, message } from "@mobilecoin-ts/wire";
+import { findMissingKeys } from "../../migrations/cancellations.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import type { Journal } from "../journal/journal.ts";
 import { isCancelled, type PaymentSummary } from "../journal/state.ts";
@@ -11,13 +12,12 @@ interface SavedCancellation {
   /** The payment's `discards` after the stop, or 0 if the approval has ended. */
   readonly discards: number;
   readonly maxFee: bigint | undefined;
-  /** The idempotency key, because the store cannot list record ids. It is empty in a record from release 0.8. */
+  /** The idempotency key, because the store cannot list record ids. */
   readonly id: string;
 }
 
 /** The record kind. The record's id is the idempotency key. */
 const CANCELLATION = "cancellation call";
-const PAGE_SIZE = 64;
 
 const codec = message<SavedCancellation>("CancellationCall", {
   discards: f.uint32(1),
@@ -77,20 +77,8 @@ async function listApprovedKeys(journal: Journal, records: WalletRecords): Promi
     const { id, discards } = codec.decode(bytes);
     if (discards > 0) keys.add(id);
   }
-  if (!keys.delete("")) return keys;
-
-  // Only the journal has the keys of the records from release 0.8. Adding them to the records avoids another scan.
-  for (let position = 0; ; ) {
-    const page = await journal.list(position, PAGE_SIZE);
-    if (page.records.length === 0) return keys;
-    for (const { id } of page.records.filter(({ discards }) => discards > 0)) {
-      await records.update(
-        CANCELLATION,
-        id,
-        (bytes) => bytes && codec.encode({ ...codec.decode(bytes), id }),
-      );
-      keys.add(id);
-    }
-    position = page.next;
-  }
+  await findMissingKeys(keys, journal, (id) =>
+    records.update(CANCELLATION, id, (bytes) => bytes && codec.encode({ ...codec.decode(bytes), id })),
+  );
+  return keys;
 }

@@ -49,7 +49,7 @@ export interface KeyQuery {
   readonly probes: boolean;
   /** Whether to query the network for the legacy lock (see `legacyLockOf`), even if `probes` is false. */
   readonly probesLegacyLock?: boolean;
-  /** Whether to check every subaddress that release 0.2 may have used for the change output. */
+  /** Whether to check every subaddress that may have received a legacy lock. */
   readonly isThorough: boolean;
 }
 
@@ -231,8 +231,8 @@ export class KeyEvidence {
   }
 
   /**
-   * Returns the other public keys that this payment's legacy lock could have. Release 0.2 used the change output as
-   * the lock, so there is one key for each other subaddress that could have received the change.
+   * Returns the other public keys that this payment's legacy lock could have. That lock is the change output, so
+   * there is one key for each other subaddress that could have received the change.
    */
   #otherLegacyLocks(): readonly Uint8Array[] {
     if (!dependsOnKey(this.#payment.terms)) return [];

@@ -5,7 +5,7 @@ import type { LedgerReader } from "./ledger-reader.ts";
 
 /**
  * Returns a key's state from the account's synced outputs, without using the network. `open` only means that they contain
- * no evidence. A dedicated lock that a release before 0.8 stored has no terms, and is `contested`.
+ * no evidence. A dedicated lock whose terms are unknown is `contested`.
  */
 export function readSyncedKey(
   account: AccountKeys,

@@ -45,7 +45,7 @@ export interface AttemptSummary {
   readonly isSignedOffline?: boolean;
   /** The tombstone block that the caller specified. The transaction expires earlier if a Fog key does. */
   readonly requestedTombstone?: bigint | undefined;
-  /** See `Intent.offerTombstone`. Releases 0.2 and 0.3 did not record it. */
+  /** See `Intent.offerTombstone`. */
   readonly offerTombstone?: bigint | undefined;
 }
 

@@ -65,7 +65,7 @@ interface Head {
   readonly changed: readonly Listed[];
   /** The number of entries that were ever added to `changed`. */
   readonly changeCount: number;
-  /** Undefined after a rebuild or a write by release 0.10 or earlier, until `findRecent` builds it. */
+  /** Undefined after a rebuild, or after a writer has dropped it, until `findRecent` builds it. */
   readonly recency: RecencyIndex | undefined;
 }
 
@@ -156,7 +156,7 @@ export class JournalIndex {
     this.#syncedHead = undefined;
     const head = (position === undefined ? undefined : synced) ?? (await this.#head());
     const { changed, changeCount, pages, recent } = head;
-    // Release 0.6 erases the count when it writes the head. The length of the list then shows its changes.
+    // The count is 0 after a rebuild, or after a writer has dropped it. The length of the list then shows the changes.
     const current = changeCount > 0 ? changeCount : 0 - (pages * PAGE_SIZE + recent.length);
     const previous = position ?? current;
     const count = current - previous;
@@ -269,10 +269,7 @@ export class JournalIndex {
     return bytes === undefined ? this.#rebuild() : headCodec.decode(bytes);
   }
 
-  /**
-   * Rebuilds the index by reading each payment once. This is needed if the index was damaged, or if the store was
-   * written by the older release 0.2.
-   */
+  /** Rebuilds a missing or damaged index by reading each payment once. */
   async #rebuild(): Promise<Head> {
     const payments: ReturnType<typeof decodeHeader>[] = [];
     for await (const bytes of this.#records.each(PAYMENT)) {

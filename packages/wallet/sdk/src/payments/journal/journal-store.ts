@@ -17,8 +17,8 @@ const NOTHING = new Uint8Array(0);
 interface Loaded {
   readonly bytes: Uint8Array;
   readonly record?: PaymentRecord | undefined;
-  /** Whether the record has an older format, whose transactions are not stored separately or indexed. */
-  readonly isOld?: boolean;
+  /** Whether the record contains its transactions, which are then neither stored separately nor indexed. */
+  readonly isEmbedded?: boolean;
 }
 
 /**
@@ -73,9 +73,9 @@ export class JournalStore {
     /** The attempts whose transactions this call has written or has seen stored. */
     const stored = new Set<string>();
     for (;;) {
-      const { bytes, record: before, isOld } = await this.#load(id);
+      const { bytes, record: before, isEmbedded } = await this.#load(id);
       const after = change(before);
-      const separated = isOld ? undefined : before;
+      const separated = isEmbedded ? undefined : before;
       const kept = listStoredIds(after);
       for (const attemptId of listStoredIds(separated)) stored.add(attemptId);
       if (after.state.kind === "new") {
@@ -118,7 +118,7 @@ export class JournalStore {
           known?.find((one) => one.id === attempt.id)?.built ?? (await this.readTransaction(id, attempt.id));
         if (built !== undefined) attempts.push({ ...attempt, built });
       }
-      const loaded = { bytes, record: { ...summary, attempts }, isOld: embedded !== undefined };
+      const loaded = { bytes, record: { ...summary, attempts }, isEmbedded: embedded !== undefined };
       if (attempts.length === summary.attempts.length) return loaded;
       // If the record has not changed, the transaction was damaged and not discarded. A finished payment keeps its
       // outcome. An open one cannot be tracked, so it is absent like any damaged record, and its lock protects a retry.

@@ -80,7 +80,7 @@ export class Journal {
   async findByKeys(keys: readonly Uint8Array[]): Promise<readonly (readonly KeyMatch[])[]> {
     const wanted = keys.map((key) => bytesToHex(key));
     const ids = new Set(await this.#store?.keys.findIds(keys));
-    // An open payment from an older release may be neither indexed nor listed.
+    // An open payment whose record contains its transactions may be neither indexed nor listed.
     for (const record of this.#open.values()) {
       const matches = matchKeys(record);
       if (wanted.some((key) => matches.has(key))) ids.add(record.id);

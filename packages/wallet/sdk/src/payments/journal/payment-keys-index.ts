@@ -2,7 +2,7 @@
  * Finds payments by transaction hash, output public key or key image.
  *
  * A payment's keys are indexed before its record is written, so the index can have extra entries but no missing ones.
- * Every result is therefore checked against the record. Payments that older releases stored, or that the index has lost,
+ * Every result is therefore checked against the record. Payments that were never indexed, or that the index has lost,
  * are found by reading the list of all payments from the index's position.
  */
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
@@ -124,6 +124,5 @@ export function findAttemptState(
   if (attempt.isDeleted) return "discarded";
   if (attempt.failure !== undefined) return "failed";
   if (isPaid) return "superseded";
-  // Release 0.2 did not record why each attempt of a void payment failed.
   return isOpen(record) && record.attempts.some(({ id }) => id === attempt.id) ? "open" : "failed";
 }

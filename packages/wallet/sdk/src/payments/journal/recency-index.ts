@@ -2,8 +2,8 @@
  * Locates the recent and the undecided payments, so that finding them does not get slower as the history grows.
  *
  * Invariant: a complete index covers every listed payment's creation time and every closed payment's state. It is a field
- * of the journal index's head, so it changes atomically with the list and the open set. An earlier release drops the
- * field when it writes the head, so an index that has missed a change does not exist. Extra entries are harmless, because
+ * of the journal index's head, so it changes atomically with the list and the open set. A writer that does not know
+ * the field drops it, so an index that has missed a change does not exist. Extra entries are harmless, because
  * every result is checked against its record.
  */
 import type { BlockIndex } from "@mobilecoin-ts/transaction";

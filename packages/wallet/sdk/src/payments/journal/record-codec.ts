@@ -2,10 +2,10 @@ import { publicAddressCodec } from "@mobilecoin-ts/account";
 import { concat } from "@mobilecoin-ts/crypto";
 import { f, message } from "@mobilecoin-ts/wire";
 import { SdkError } from "../../error.ts";
+import { migrateRecord, readVersion1State } from "../../migrations/payment-record.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import { type PaymentTerms, PURPOSES } from "../model/terms.ts";
 import type { Attempt, AttemptSummary } from "./attempt.ts";
-import { migrateRecord, readVersion1State } from "./legacy-record.ts";
 import {
   attemptFactFields,
   decodeStored,
@@ -22,7 +22,7 @@ import { isCancelled, isOpen, type PaymentState, type PaymentSummary } from "./s
 
 /** The current record version. Older records are converted when they are read. */
 const VERSION = 3;
-/** The version of a record whose cancel request is not in the ledger. Older releases would ignore the request, so they must reject it. */
+/** The version of a record whose cancel request is not in the ledger. A reader that would ignore the request rejects it. */
 const STOPPED_VERSION = 4;
 
 const VOID_REASONS = [...FAILURES, "discarded", "keyReused", "interrupted"] as const;
@@ -78,7 +78,7 @@ interface StoredRecord {
   readonly cancelRequest: string | undefined;
 }
 
-/** Fields 4, 5, 10 and 13 belong to older formats. Older releases decode them before they check the version. */
+/** Fields 4, 5, 10 and 13 are reserved for the formats that `migrateRecord` reads. */
 const recordCodec = message<StoredRecord>("PaymentRecord", {
   version: f.uint32(1),
   id: f.string(2),

@@ -585,6 +585,11 @@ export function isOpen({ state: { kind } }: Pick<PaymentRecord, "state">): boole
   return kind !== "new" && kind !== "paid" && kind !== "void" && kind !== "undecided";
 }
 
+/** Returns whether a payment is pending, or waits for its inputs. */
+export function isBeingSent(record: PaymentSummary | undefined): boolean {
+  return record?.state.kind === "pending" || record?.state.kind === "waiting";
+}
+
 /** Returns whether the ledger contains a cancellation of a payment. */
 export function isCancelled({ state }: Pick<PaymentRecord, "state">): boolean {
   return state.kind === "void" && state.isCancelled === true;

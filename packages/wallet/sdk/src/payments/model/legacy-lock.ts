@@ -1,6 +1,6 @@
 /**
- * Recognizes the locks of release 0.2. That release used the change as the lock, and the lock's public key depended on
- * the subaddress that received it. See "Release 0.2" in docs/internals/adr/0009.
+ * Recognizes the legacy lock layout, in which the change output is the lock, so the lock's public key depends on the
+ * subaddress that receives it. Ledgers contain this layout, so it is read forever. See docs/internals/adr/0009.
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";
@@ -11,10 +11,10 @@ import type { Leg, PaymentTerms } from "./terms.ts";
 
 /**
  * Returns the legacy lock for a payment that specifies `from` or `changeTo`, or undefined if the change goes to the
- * default change subaddress. The legacy lock is the public key that release 0.2 assigned to the change output.
+ * default change subaddress. The legacy lock is the public key that the change output has in that layout.
  *
- * The payment uses this key as a second lock, so that its transaction conflicts with any transaction that release
- * 0.2 built for the same payment.
+ * The payment uses this key as a second lock, so that its transaction conflicts with any transaction for the same
+ * payment in the legacy layout.
  */
 export function legacyLockOf(
   account: AccountKeys,
@@ -44,8 +44,8 @@ export function listLikelyLegacyLocks(account: AccountKeys, privateKey: Scalar):
 }
 
 /**
- * Returns whether a lock of this amount is itself the proceeds of a claim or a cancellation. Release 0.2 created only
- * that output, always sent it to the change subaddress, and did not record the fee.
+ * Returns whether a lock of this amount is itself the proceeds of a claim or a cancellation. In the legacy layout, that
+ * is the only output, it always goes to the change subaddress, and it does not record the fee.
  */
 export function isLegacyProceeds(
   { changeSubaddress = CHANGE_SUBADDRESS }: PaymentTerms,

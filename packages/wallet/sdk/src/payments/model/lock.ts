@@ -19,7 +19,7 @@ import { formatRandomKey } from "./random-key.ts";
 import { canonicalLeg, canonicalTerms, type Leg, lockNameOf, type NamedTerms } from "./terms.ts";
 
 const DOMAIN = "mobilecoin-ts payment lock";
-/** The domain separator that release 0.2 used to derive all of a payment's keys. */
+/** The domain separator for the lock key of generation 0, and for the keys of `legacyLegKey`. */
 const LEGACY_DOMAIN = "mobilecoin-ts payment made once";
 
 /**
@@ -71,7 +71,7 @@ export class PaymentKeys {
 
   /**
    * Returns the transaction private key for a lock output. `generation` is the key's position in the payment's sequence
-   * of lock keys. Generation 0 is the key that release 0.2 used for the change output.
+   * of lock keys. Generation 0 is the key of the change output in the legacy layout.
    */
   lockKey(generation: number): Scalar {
     return deriveLockKey(this.#account, this.#id, generation);
@@ -104,7 +104,7 @@ export class PaymentKeys {
 
   /**
    * Returns the key of a required output (leg) if the lock has no `Stamp` to state a variant in. That is the case at
-   * block version 0, for a gift whose change is the lock, and for every payment of release 0.2.
+   * block version 0, for a gift whose change is the lock, and for every payment in the legacy layout.
    */
   legacyLegKey({ recipient, amount }: Leg, position: number): Scalar {
     const terms = utf8(` ${position} ${amount.value} ${amount.tokenId}`);

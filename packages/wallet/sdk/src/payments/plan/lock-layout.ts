@@ -35,7 +35,7 @@ export interface LockLayout {
   readonly privateKey: Scalar;
   readonly publicKey: Uint8Array;
   /**
-   * The keys for a second lock that is compatible with release 0.2 (see `legacyLockOf`). They are set only if the
+   * The keys for a second lock that conflicts with the legacy layout (see `legacyLockOf`). They are set only if the
    * payment needs this lock and the transaction has room for it.
    */
   readonly legacy: LockKeyPair | undefined;

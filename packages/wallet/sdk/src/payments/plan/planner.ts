@@ -156,7 +156,7 @@ export class Planner {
     const attempt = liveAttempts(record).find(({ id }) => id === attemptId);
     if (attempt === undefined) return false;
     const { offerTombstone } = attempt;
-    // Earlier releases did not record which offer they were cancelling.
+    // If it is unknown which offer the payment cancels, its input may be reserved for that very offer.
     if (record.terms.purpose === "cancelSwap" && offerTombstone === undefined) return false;
     await earmarks?.refresh();
     await owned.load(attempt.inputs);

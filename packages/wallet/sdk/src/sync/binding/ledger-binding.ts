@@ -25,8 +25,8 @@ interface LedgerBindingOptions {
   /** Whether to replace the stored binding instead of checking it. */
   readonly rebinds: boolean;
   /**
-   * Returns an output that an open payment refers to. The wallet uses it to check that the stored payments belong to
-   * this ledger. This is needed for stores written by release 0.2, which did not record their ledger.
+   * Returns an output that an open payment refers to. If the store has no binding, the wallet uses it to check that the
+   * stored payments belong to this ledger.
    */
   readonly landmark: () => Landmark | undefined;
 }

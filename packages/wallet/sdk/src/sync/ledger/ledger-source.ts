@@ -90,7 +90,7 @@ export class LedgerSource implements AccountSource {
       this.#fog = undefined;
     }
     if (outputs.recheckFrom > 0n) await this.#recheckUnspent(signal);
-    // The state may have a log from an older release or from another source.
+    // The state may have a log from a source without a local ledger.
     if (this.#ledger.localLedger !== undefined) outputs.dropKeyImageLog();
     if (blockCount > outputs.blockCount) await this.#scan(heights, options);
     if (outputs.keyImageLog.needsPageOut) await this.#pageOut(signal);

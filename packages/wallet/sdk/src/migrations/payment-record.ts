@@ -1,12 +1,7 @@
 /** Reads the payment records of release 0.2 (format 1) and release 0.3 (format 2), which contain their transactions. */
 import { equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { f, message } from "@mobilecoin-ts/wire";
-import type { AccountKeys } from "../../signing/account-keys.ts";
-import { PaymentKeys } from "../model/lock.ts";
-import { keyedLeg, openOutput, otherOutput } from "../model/outputs.ts";
-import type { PreparedPayment } from "../model/prepared-payment.ts";
-import { dependsOnKey, legsOf } from "../model/terms.ts";
-import { type Attempt, type BuiltTransaction, newAttempt, prefixOf } from "./attempt.ts";
+import { type Attempt, type BuiltTransaction, newAttempt, prefixOf } from "../payments/journal/attempt.ts";
 import {
   attemptFactFields,
   decodeStored,
@@ -17,8 +12,13 @@ import {
   signedCodec,
   transactionFields,
   unsignedCodec,
-} from "./record-fields.ts";
-import type { PaymentRecord, PaymentState, PaymentSummary } from "./state.ts";
+} from "../payments/journal/record-fields.ts";
+import type { PaymentRecord, PaymentState, PaymentSummary } from "../payments/journal/state.ts";
+import { PaymentKeys } from "../payments/model/lock.ts";
+import { keyedLeg, openOutput, otherOutput } from "../payments/model/outputs.ts";
+import type { PreparedPayment } from "../payments/model/prepared-payment.ts";
+import { dependsOnKey, legsOf } from "../payments/model/terms.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
 
 interface RetiredFields {
   readonly version: number;

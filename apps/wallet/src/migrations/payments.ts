@@ -4,10 +4,10 @@ import { CodedError } from "@mobilecoin-ts/runtime";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { BURN_CODE } from "../codes/burn-address.ts";
 import { redemptionMemo } from "../codes/redemption.ts";
+import type { HistoryEntry, Notes, PagePayment } from "../session/session.ts";
 import type { AccountRecord } from "../vault/records/account-record.ts";
 import type { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault } from "../vault/vault.ts";
-import type { HistoryEntry, Notes, PagePayment } from "./session.ts";
 
 interface SentPayment {
   readonly id: string;
@@ -47,7 +47,7 @@ const confirmedShape = list(
   }),
 );
 
-export interface LegacyMigration {
+interface Migration {
   readonly vault: Pick<Vault, "read" | "write">;
   /** The name that identifies the account and its network. */
   readonly name: string;
@@ -62,7 +62,7 @@ export interface LegacyMigration {
 }
 
 /** Migrates and deletes both records. It sends nothing, and can be repeated after a failure. */
-export async function migrateLegacyPayments(migration: LegacyMigration): Promise<void> {
+export async function migratePayments(migration: Migration): Promise<void> {
   const { vault, name, wallet, record, notes, readHistory, journal, isNewStore } = migration;
   const read = async <T>(kind: string, shape: Shape<T>) => {
     const stored = await vault.read(kind);
