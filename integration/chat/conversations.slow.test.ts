@@ -212,11 +212,9 @@ describe("a request", () => {
     ]);
   });
 
-  test("has the key of today's hooks, and is not offered to the payer's next wallet", async () => {
-    const { alice, bob, review } = await request();
-    const { content } = messenger.list("request")[0]!.fields;
-    const status = await alice.wallet.checkRequest({ request: String(content), from: bob.wallet.address });
-    expect(status).toMatchObject({ idempotencyKey: (await review.confirm()).id });
+  test("is not offered to the payer's next wallet", async () => {
+    const { review } = await request();
+    await review.confirm();
     const replaced = await messenger.join("alice", { seed: "new wallet" });
     expect(await replaced.listStatuses()).toEqual(["unverified", "unverified"]);
   });

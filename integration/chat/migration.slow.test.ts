@@ -1,9 +1,6 @@
-/** Follows docs/sdk/migrate-chat.md. */
-import { readFileSync } from "node:fs";
 import { type OpenWallet, openChat, openWallet } from "@mobilecoin-ts/client";
 import { expect, onTestFinished, test } from "vitest";
 import { DOMAIN, Messenger, MOB, ROOM } from "./messenger.ts";
-import { type Books, creditOldReceipt, creditReceived } from "./migrating-bot.ts";
 
 /** Opens the wallets of a bot and of Ann, neither of which has used a chat. */
 async function setUp() {
@@ -36,73 +33,6 @@ function wrap(author: string, wallet: OpenWallet, id: string, fields: object) {
   const address = String(wallet.address);
   return { id, author, address, text: JSON.stringify({ mobilecoin: 1, fromAddress: address, ...fields }) };
 }
-
-test("the guide contains the tested code", () => {
-  const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
-  expect(read("../../docs/sdk/migrate-chat.md")).toContain(read("migrating-bot.ts"));
-});
-
-test.each(["receipts", "received"])(
-  "a migrating bot credits each payment once, starting with %s",
-  async (first) => {
-    const { messenger, startChat, bot, ann } = await setUp();
-    // Each amount is a different power of two, so the list of credits shows which payment is missing or repeated.
-    const tip = (amount: string) => pay(ann, { to: bot.address, amount });
-    const credited = bot.paymentRequest({ amount: "2 MOB" });
-    const unpolled = bot.paymentRequest({ amount: "8 MOB" });
-    const paidLater = bot.paymentRequest({ amount: "16 MOB" });
-    const receipts = [await tip("1 MOB"), await pay(ann, { to: credited.code })];
-
-    await bot.sync();
-    const from = ann.address;
-    const accepted = await bot.acceptReceipt({ receipt: receipts[0] ?? "", from, messageId: "0" });
-    const checked = await bot.checkRequest({ request: credited.code, to: from });
-    expect([accepted.state, checked.state]).toEqual(["received", "paid"]);
-    const credits = new Map([
-      ["0", 1n * MOB],
-      ["request", 2n * MOB],
-    ]);
-
-    // The old bot stops before it has seen these, and the second is in the last block before the cutoff.
-    receipts.push(await pay(ann, { to: unpolled.code }), await tip("4 MOB"));
-    const snapshot = await bot.sync();
-    const requests = new Map<bigint | undefined, "credited" | "open">([
-      [credited.id, "credited"],
-      [unpolled.id, "open"],
-      [paidLater.id, "open"],
-    ]);
-    const books: Books = {
-      cutoff: snapshot.freshness.known,
-      findOldRequest: (_, id) => requests.get(id),
-      creditOnce: (id, _, { value }) => void credits.set(id, credits.get(id) ?? value),
-    };
-
-    // Ann pays with her old app, from the cutoff block on, and then with a new one.
-    receipts.push(await tip("32 MOB"), await pay(ann, { to: paidLater.code }));
-    const chat = startChat(bot, "bot");
-    messenger.post("bot", await chat.addressMessage());
-    const annsRoom = await startChat(ann, "ann").read(ROOM, messenger.messages);
-    const review = await annsRoom.review({ to: "bot", amount: "64 MOB" });
-    await review.confirm();
-    receipts.push(...messenger.list("payment").map(({ fields }) => String(fields.content)));
-    await bot.sync();
-
-    const profile = wrap("ann", ann, "profile", { kind: "address" });
-    const steps = [
-      async () => {
-        for (const [i, receipt] of [...receipts, ...receipts].entries())
-          await creditOldReceipt(books, bot, "ann", { receipt, from, messageId: String(i) });
-      },
-      // The vouched address is enough, without any message from Ann's new app.
-      async () => creditReceived(books, await chat.read(ROOM, [profile])),
-    ];
-    if (first === "received") steps.reverse();
-    for (const step of [...steps, ...steps]) await step();
-    expect([...credits.values()].map((value) => Number(value / MOB)).sort((a, b) => a - b)).toEqual([
-      1, 2, 4, 8, 16, 32, 64,
-    ]);
-  },
-);
 
 test("a key that paid before the migration does not pay or announce again", async () => {
   const { messenger, startChat, bot, ann } = await setUp();

@@ -323,3 +323,30 @@ test("a review includes the merges that its payment needs", async () => {
   await review.confirm();
   expect([await alice.listStatuses(), await readTotal(alice)]).toEqual([["paid"], MOB - 2n * FEE]);
 });
+
+/** Returns the code of Bob's new request to Alice, and her bubble for it. */
+async function requestFromAlice() {
+  await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+  const [bubble] = await alice.listBubbles();
+  return { code: String(messenger.list("request")[0]?.fields.content), bubble: bubble! };
+}
+
+test("a request with a pending payment under another key cannot be reviewed or confirmed", async () => {
+  const { code, bubble } = await requestFromAlice();
+  const review = await bubble.actions.review!();
+  messenger.ledger.fate = "forgotten";
+  await alice.wallet.pay({ to: code, amount: "1 MOB" });
+  await expect(bubble.actions.review!()).rejects.toMatchObject({ data: { reason: "partlyPaid" } });
+  await expect(review.confirm()).rejects.toMatchObject({ data: { reason: "partlyPaid", outcome: "unpaid" } });
+});
+
+test("an expired transaction is not rebuilt for a request that another device has paid", async () => {
+  const { code, bubble } = await requestFromAlice();
+  const { confirmed } = await payInVain(alice, bubble.actions.review!());
+  const other = await messenger.open("alice");
+  messenger.ledger.fate = "appended";
+  await (await other.wallet.pay({ to: code })).confirmed();
+  expire();
+  await confirmed.catch(() => {});
+  expect(await readTotal(bob)).toBe(32n * MOB);
+});

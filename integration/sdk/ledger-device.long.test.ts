@@ -30,8 +30,7 @@ test("the devnet accepts a Ledger device's payments at block versions 2, 3 and 4
     await expect.poll(async () => (await payee.sync()).balance().total).toBe(BigInt(i + 1) * amount);
   }
   expect(blind).toEqual([true, false, false]);
-  const senders = payee.snapshot
-    .activity(new Map([["Alice", address]]))
-    .map(({ counterparty }) => counterparty?.contact);
+  const { entries } = await payee.history({ contacts: new Map([["Alice", address]]) });
+  const senders = entries.map(({ counterparties }) => counterparties[0]?.contact);
   expect(senders).toEqual(["Alice", "Alice", "Alice"]);
 });

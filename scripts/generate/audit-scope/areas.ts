@@ -116,7 +116,7 @@ export const SCOPE: Scope = {
     {
       name: "Payments",
       risk: "pay twice, report a false outcome, or reveal an input",
-      directories: listInside(SDK, ["payments", "gifts", "swaps", "messages"]),
+      directories: listInside(SDK, ["payments", "gifts", "swaps"]),
       checks: {
         "Exhaustive check": "simulations/payment-model/README.md",
         "wallet simulation": "simulations/wallet/README.md",

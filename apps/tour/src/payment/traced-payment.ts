@@ -139,7 +139,7 @@ export class TracedPayment {
     const { alice, bob } = this.#session;
     const [receipt] = await payment.receipts();
     if (receipt === undefined) throw new Error("the payment has no receipt for Bob");
-    const message = { receipt: receipt.text, from: String(alice.wallet.address), messageId: payment.id };
+    const from = String(alice.wallet.address);
     for (;;) {
       const nextEvent = new Promise<void>((resolve) => {
         this.#session.onBobEvent = (event) => {
@@ -147,10 +147,10 @@ export class TracedPayment {
           resolve();
         };
       });
-      const status = await bob.wallet.acceptReceipt(message);
+      const status = await bob.wallet.verifyReceipt(receipt.text, { from });
       if (status.state === "received") {
         this.#session.onBobEvent = undefined;
-        return this.#complete("view", { received: status.amount.value, problem: undefined });
+        return this.#complete("view", { received: status.value, problem: undefined });
       }
       if (status.state !== "pending") throw new Error(`Bob's wallet reports the receipt as ${status.state}`);
       await nextEvent;

@@ -104,7 +104,13 @@ test("keeps the notes and recognized payments of releases 0.2 and 0.3", async ()
   await spendElsewhere(2n * MOB);
   const name = `${id} ${mainnet.chainId}`;
   await using released = await openWallet({ account: browser.words, network: ledger });
-  const blocks = Map.groupBy((await released.sync()).activity(), ({ blockIndex }) => blockIndex);
+  // Those releases listed a row for each output in the ledger's order, and described a payment by its change.
+  const releasedRows = (await released.sync()).outputs.map(({ blockIndex, amount, memo }) =>
+    memo?.kind === "destination"
+      ? { blockIndex, kind: "sent", amount: memo.totalOutlay - memo.fee }
+      : { blockIndex, kind: "received", amount: amount.value },
+  );
+  const blocks = Map.groupBy(releasedRows, ({ blockIndex }) => blockIndex);
   const notes = [...blocks].flatMap(([index, rows]) =>
     rows.map(({ kind, amount }, i) => [
       `${index === block ? "" : `${name} `}${index}.0.${i}`,

@@ -1,7 +1,7 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
 import type {
-  ActivityEntry,
   Balance,
+  Counterparty,
   EnclaveCheck,
   Network,
   Payment,
@@ -163,7 +163,15 @@ export type EntryCategory =
   | "fee";
 
 /** One history entry. */
-export type HistoryEntry = ActivityEntry & {
+export type HistoryEntry = {
+  readonly blockIndex: bigint;
+  /** The block's timestamp in Unix seconds, if known. */
+  readonly time: bigint | undefined;
+  readonly tokenId: bigint;
+  /** The amount in smallest units, without the fee. */
+  readonly amount: bigint;
+  readonly counterparty: Counterparty | undefined;
+  readonly paymentRequestId?: bigint;
   /** The id of the entry in the SDK's history. */
   readonly id: string;
   /** The entry's ids in exports. See `listPositions`. */
@@ -191,7 +199,10 @@ export type HistoryEntry = ActivityEntry & {
   readonly note: string | undefined;
   /** The wallet's id for the payment, if this device sent it. */
   readonly paymentId: string | undefined;
-};
+} & (
+  | { readonly kind: "received"; readonly subaddressIndex?: bigint | undefined }
+  | { readonly kind: "sent"; readonly fee: bigint; readonly recipients: number }
+);
 
 export interface Contacts {
   /** The contacts, sorted by name. */

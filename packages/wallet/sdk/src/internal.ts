@@ -1,10 +1,10 @@
 export type { ExternalSubaddresses } from "./account/subaddresses/external-subaddresses.ts";
 export { isInvoiceIndex } from "./account/subaddresses/invoice-index.ts";
 export { isCancellationEntry } from "./history/entry.ts";
+export type { RequestTotal } from "./history/request-total.ts";
 export { openStatement, type Statement } from "./history/statement.ts";
 export { formatStatement, type toMovementJson } from "./history/statement-format.ts";
 export type { StatementRange } from "./history/statement-range.ts";
-export type { RequestTotal } from "./messages/request-total.ts";
 export { type BlockRange, findLifetime, findReplacementRange, NO_BLOCKS } from "./network/block-range.ts";
 export { missingBlock } from "./network/call-failure.ts";
 export { hasFogProofs, requireCompleteWrapper } from "./network/ledger-access.ts";

@@ -4,7 +4,18 @@
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { ActivityEntry, Counterparty, HistoryEntry } from "@mobilecoin-ts/sdk";
+import type { Counterparty, HistoryEntry } from "@mobilecoin-ts/sdk";
+
+interface Row extends Pick<HistoryEntry, "blockIndex" | "time" | "subaddressIndex"> {
+  readonly kind: "received" | "sent";
+  readonly tokenId: bigint;
+  /** The amount in smallest units, without the fee. */
+  readonly amount: bigint;
+  readonly counterparty: Counterparty | undefined;
+  readonly fee?: bigint;
+  readonly recipients?: number;
+  readonly gift?: { readonly event: "funded" | "claimed" | "cancelled" | "received"; readonly value: bigint };
+}
 
 /** Returns the JSON rows for a history entry. `self` is the sender of the account's payments to itself. */
 export function toJsonRows(entry: HistoryEntry, self: Counterparty): readonly object[] {
@@ -20,7 +31,7 @@ export function toJsonRows(entry: HistoryEntry, self: Counterparty): readonly ob
   }));
 }
 
-function listRows(entry: HistoryEntry, self: Counterparty): readonly ActivityEntry[] {
+function listRows(entry: HistoryEntry, self: Counterparty): readonly Row[] {
   const { kind, blockIndex, time, subaddressIndex, counterparties } = entry;
   const { value, tokenId } = entry.amount;
   const fee = entry.fee?.value ?? 0n;
@@ -28,7 +39,7 @@ function listRows(entry: HistoryEntry, self: Counterparty): readonly ActivityEnt
   const received = { kind: "received", ...common, amount: value, subaddressIndex } as const;
   const feeOnly = { kind: "sent", ...common, amount: 0n, fee, recipients: 0 } as const;
   const changes = entry.balanceChanges.map(
-    ({ value, tokenId }): ActivityEntry =>
+    ({ value, tokenId }): Row =>
       value > 0n
         ? { ...received, tokenId, amount: value }
         : { ...feeOnly, tokenId, amount: -value, fee: 0n, recipients: 1 },
@@ -55,7 +66,7 @@ function listRows(entry: HistoryEntry, self: Counterparty): readonly ActivityEnt
     case "selfTransfer": {
       // Funds that go to the change subaddress are neither sent nor received.
       let amount = value;
-      const arrivals: ActivityEntry[] = [];
+      const arrivals: Row[] = [];
       for (const { subaddressIndex, amount: paid } of counterparties) {
         if (subaddressIndex === undefined || paid === undefined) continue;
         if (subaddressIndex === CHANGE_SUBADDRESS) amount -= paid.value;

@@ -29,7 +29,7 @@ function setUp() {
   return { ledger, run };
 }
 
-test("names each kind of entry, and its JSON rows are those of the SDK's activity", async () => {
+test("names each kind of entry, and lists it as received and sent rows in JSON", async () => {
   const { ledger, run } = setUp();
   const to = encodePrintable({ kind: "publicAddress", address: account.subaddress(3n) });
   await run("send", "--from", "devnet-0", "--to", to, "--amount", "4");
@@ -79,19 +79,34 @@ test("names each kind of entry, and its JSON rows are those of the SDK's activit
     "self-transfer 0.000000000001 MOB to this account fee 0.0004 MOB",
   ]);
 
-  for (const [name, one] of [
-    ["devnet-0", wallet],
-    ["devnet-1", payee],
-  ] as const) {
-    const rows: readonly object[] = JSON.parse(await run("activity", name, "--json"));
-    const released = (await one.sync()).activity().map(({ counterparty, ...row }) => ({
-      ...JSON.parse(JSON.stringify(row, (_, field) => (typeof field === "bigint" ? `${field}` : field))),
-      counterparty: counterparty ? expect.objectContaining({ addressHash: expect.any(String) }) : null,
-      historyKind: expect.any(String),
-    }));
-    expect(rows).toHaveLength(released.length);
-    expect(rows).toEqual(expect.arrayContaining(released));
-  }
+  const readRows = async (name: string) => JSON.parse(await run("activity", name, "--json"));
+  const [fee, mob] = ["400000000", (value: bigint) => String(value * MOB)];
+  const counterparty = { addressHash: expect.any(String) };
+  const feeOnly = { kind: "sent", amount: "0", fee, recipients: 0, counterparty: null };
+  const sent = (value: bigint) => ({ kind: "sent", amount: mob(value), fee, recipients: 1, counterparty });
+  expect(await readRows("devnet-0")).toMatchObject([
+    {
+      kind: "received",
+      blockIndex: "1",
+      tokenId: "0",
+      amount: mob(50n),
+      subaddressIndex: "0",
+      counterparty: null,
+    },
+    { ...sent(4n), historyKind: "selfTransfer" },
+    { kind: "received", amount: mob(4n), subaddressIndex: "3", counterparty },
+    sent(11n),
+    { ...feeOnly, gift: { event: "funded", value: mob(2n) } },
+    { ...sent(2n), fee: "0", counterparty: null, gift: { event: "claimed", value: mob(2n) } },
+    { ...feeOnly, gift: { event: "funded", value: mob(1n) } },
+    { ...feeOnly, gift: { event: "cancelled", value: mob(1n) } },
+    sent(1n),
+    feeOnly,
+  ]);
+  expect(await readRows("devnet-1")).toMatchObject([
+    { kind: "received", amount: mob(11n), counterparty },
+    { kind: "received", amount: "1999600000000", gift: { event: "received", value: "1999600000000" } },
+  ]);
 });
 
 test("a swap and an incomplete entry are reported by their balance changes", () => {

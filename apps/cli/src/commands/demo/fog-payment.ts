@@ -93,7 +93,7 @@ export async function showFogPayment(narrator: Narrator, devnet: Devnet, { phone
 
   const { value: received, ms: finding } = await timed(() => receive(bob, alice, payment));
   expectThat(
-    received?.amount.value === AMOUNT && received.blockIndex === blockIndex,
+    received?.value === AMOUNT && received.blockIndex === blockIndex,
     "Bob finds Alice's payment through Fog",
   );
   narrator.say(
@@ -102,7 +102,7 @@ export async function showFogPayment(narrator: Narrator, devnet: Devnet, { phone
   narrator.detail("Only the enclave learns the recipient, and it never learns the amount.");
 
   narrator.say(
-    `Fog view: Bob finds ${formatTokenAmount(received.amount.value)}, and verifies Alice's receipt: ${milliseconds(finding)}`,
+    `Fog view: Bob finds ${formatTokenAmount(received.value)}, and verifies Alice's receipt: ${milliseconds(finding)}`,
   );
   showAttestation(narrator, bobChecks, "fogView");
   narrator.detail("The operator sees Bob's IP address, but not which records he receives.");
@@ -124,9 +124,8 @@ function showAttestation(
 async function receive(recipient: OpenWallet, sender: OpenWallet, payment: Payment) {
   const [receipt] = await payment.receipts();
   expectThat(receipt !== undefined, "the payment has a receipt");
-  const message = { receipt: receipt.bytes, from: sender.address, messageId: payment.id };
   for await (const _event of recipient.events({ signal: AbortSignal.timeout(LAG_LIMIT_MS) })) {
-    const status = await recipient.acceptReceipt(message);
+    const status = await recipient.verifyReceipt(receipt.bytes, { from: sender.address });
     if (status.state === "pending") continue;
     expectThat(status.state === "received", `the receipt is valid, not ${status.state}`);
     return status;

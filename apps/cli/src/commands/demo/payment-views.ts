@@ -1,8 +1,8 @@
 import { CHANGE_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex, compareBytes, equalBytes } from "@mobilecoin-ts/crypto";
 import type { Devnet } from "@mobilecoin-ts/devnet";
-import { type ActivityEntry, formatTokenAmount, type WalletTxOut } from "@mobilecoin-ts/sdk";
-import { type TxOut, validateConfirmationNumber } from "@mobilecoin-ts/transaction";
+import { formatTokenAmount, type WalletTxOut } from "@mobilecoin-ts/sdk";
+import { type TxOut, validateConfirmationNumber, validateSenderMemo } from "@mobilecoin-ts/transaction";
 import type { Actor, Cast } from "./cast.ts";
 import { count, expectThat, type Narrator, shortHex } from "./narrator.ts";
 import type { Paid } from "./payments.ts";
@@ -65,42 +65,28 @@ function outputOf(
   return output;
 }
 
-function entryOf(
-  { wallet }: Actor,
-  cast: Cast,
-  { blockIndex }: Paid,
-  kind: ActivityEntry["kind"],
-): ActivityEntry {
-  const entry = wallet
-    .activity(cast.contacts)
-    .find((one) => one.blockIndex === blockIndex && one.kind === kind);
-  expectThat(entry !== undefined, `the history includes a ${kind} payment`);
-  return entry;
-}
-
-function nameOf(entry: ActivityEntry, expected: Actor): string {
-  const { counterparty } = entry;
-  expectThat(counterparty !== undefined, "the memo identifies the counterparty");
-  expectThat(
-    counterparty.contact === expected.name &&
-      equalBytes(counterparty.addressHash, shortAddressHash(expected.wallet.address)),
-    `the memo identifies ${expected.name}`,
-  );
-  return `${counterparty.contact} (address hash ${bytesToHex(counterparty.addressHash)})`;
+function nameOf(addressHash: Uint8Array, { contacts }: Cast, expected: Actor): string {
+  const [name] =
+    [...contacts].find(([, address]) => equalBytes(shortAddressHash(address), addressHash)) ?? [];
+  expectThat(name === expected.name, `the memo identifies ${expected.name}`);
+  return `${name} (address hash ${bytesToHex(addressHash)})`;
 }
 
 function showPayerView(narrator: Narrator, cast: Cast, paid: Paid): void {
   const { payer, payee, amount, blockIndex } = paid;
-  const entry = entryOf(payer, cast, paid, "sent");
-  expectThat(entry.kind === "sent" && entry.amount === amount, "the payer's history shows the amount");
   const change = outputOf(
     payer,
     (output) => output.blockIndex === blockIndex && output.subaddressIndex === CHANGE_SUBADDRESS,
     "the payer finds the change",
   );
+  const { memo } = change;
+  expectThat(
+    memo?.kind === "destination" && memo.totalOutlay - memo.fee === amount,
+    "the change's memo shows the amount",
+  );
   narrator.say(`${payer.name} uses the account keys to decrypt the same block:`);
   narrator.detail(
-    `sent ${formatTokenAmount(entry.amount)} to ${nameOf(entry, payee)}, fee ${formatTokenAmount(entry.fee)}`,
+    `sent ${formatTokenAmount(amount)} to ${nameOf(memo.recipientHash, cast, payee)}, fee ${formatTokenAmount(memo.fee)}`,
   );
   narrator.detail(
     `change ${formatTokenAmount(change.amount.value)} in output ${change.globalIndex}, with a ${change.memo?.kind ?? "missing"} memo`,
@@ -109,17 +95,20 @@ function showPayerView(narrator: Narrator, cast: Cast, paid: Paid): void {
 
 function showPayeeView(narrator: Narrator, cast: Cast, paid: Paid): void {
   const { payment, payer, payee, amount } = paid;
-  const entry = entryOf(payee, cast, paid, "received");
-  expectThat(entry.amount === amount, "the payee's history shows the amount");
   const received = outputOf(
     payee,
     ({ txOut }) => equalBytes(txOut.publicKey, payment.outputPublicKey),
     "the payee finds the output",
   );
+  expectThat(received.amount.value === amount, "the payee's output has the amount");
+  const { memo, memoPayload, subaddressIndex } = received;
+  const viewKey = payee.account.subaddressViewPrivateKey(subaddressIndex);
+  const isAuthentic = validateSenderMemo(memoPayload, payer.wallet.address, viewKey, payment.outputPublicKey);
+  expectThat(memo?.kind === "authenticatedSender" && isAuthentic, "the memo authenticates the payer");
   narrator.say(`${payee.name} uses the account keys to decrypt the payment:`);
-  narrator.detail(`received ${formatTokenAmount(entry.amount)} in output ${received.globalIndex}`);
+  narrator.detail(`received ${formatTokenAmount(amount)} in output ${received.globalIndex}`);
   narrator.detail(
-    `${received.memo?.kind ?? "missing"} memo: from ${nameOf(entry, payer)}, authenticated by the memo's MAC`,
+    `${received.memo?.kind ?? "missing"} memo: from ${nameOf(memo.senderHash, cast, payer)}, authenticated by the memo's MAC`,
   );
 
   const proves = ({ txOut }: WalletTxOut, confirmation: Uint8Array) =>

@@ -85,7 +85,7 @@ function ReceiptNotice({ status }: { readonly status: Outcome }) {
     case "invalid":
       return (
         <Notice tone="failed" title={statuses.invalid}>
-          {statuses.invalidReasons[status.why]}
+          {status.why !== "sender" && statuses.invalidReasons[status.why]}
         </Notice>
       );
     case "failed":

@@ -1,6 +1,6 @@
 /**
- * A bubble reads the wallet only when one of its topics changes. Finding those topics takes one call per poll, and one
- * per change of the account's outputs, however many bubbles there are.
+ * A bubble reads the wallet only when one of its topics changes. Finding those topics takes one call per poll,
+ * however many bubbles there are.
  */
 import type { FlowWallet } from "./flow-wallet.ts";
 import { getFeed } from "./wallet-feed.ts";
@@ -14,9 +14,7 @@ export type Topic =
   /** Any tab has changed the payment with this idempotency key. */
   | `payment ${string}`
   /** Any tab has changed any payment. */
-  | "payments"
-  /** An output that names this request id has arrived. */
-  | `request ${bigint}`;
+  | "payments";
 
 /** Receives the topic that has changed. A listener of `payments` receives the payment's own topic, if it is known. */
 type Listener = (topic: Topic) => void;
@@ -71,7 +69,6 @@ class ChangeSource<Position> {
 class ChangeFeed {
   readonly #listeners = new Map<Topic, Set<Listener>>();
   readonly #payments: ChangeSource<number>;
-  readonly #requests: ChangeSource<ReadonlyMap<bigint, number>>;
   readonly #unsubscribe: () => void;
   #watchCount = 0;
   readonly #onIdle: () => void;
@@ -85,15 +82,6 @@ class ChangeFeed {
       else for (const id of ids) this.#notify(`payment ${id}`);
       return position;
     });
-    this.#requests = new ChangeSource(async (previous) => {
-      const counts = await wallet.countRequestOutputs();
-      if (previous === undefined) this.#notifyAll("request ", this.#requests.hasFailed);
-      else {
-        for (const id of new Set([...previous.keys(), ...counts.keys()]))
-          if (previous.get(id) !== counts.get(id)) this.#notify(`request ${id}`);
-      }
-      return counts;
-    });
     const feed = getFeed(wallet);
     let before = feed.read();
     this.#unsubscribe = feed.subscribe(() => {
@@ -104,7 +92,6 @@ class ChangeFeed {
       if (now.paymentChanges !== old.paymentChanges) this.#notify(`payment ${now.changedPaymentId}`);
       if (now.snapshot.blockCount !== old.snapshot.blockCount) this.#notify("block");
       if (hasNewOutputs) this.#notify("outputs");
-      if (hasNewOutputs || (hasPolled && this.#requests.hasFailed)) this.#requests.advance();
       if (!hasPolled) return;
       this.#payments.advance();
       this.#notify("poll");
@@ -129,7 +116,6 @@ class ChangeFeed {
         if (isStopped) return;
         replace(next);
         if (next.some((topic) => topic.startsWith("payment"))) await this.#payments.start();
-        if (next.some((topic) => topic.startsWith("request "))) await this.#requests.start();
       },
       stop: () => {
         isStopped = true;

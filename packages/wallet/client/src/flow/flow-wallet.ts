@@ -25,7 +25,6 @@ export interface FlowWallet
     | "blockCount"
     | "chats"
     | "checkPayment"
-    | "countRequestOutputs"
     | "findNextStep"
     | "findPossibleRepeats"
     | "findReplacement"

@@ -9,8 +9,6 @@ export interface DisplayFacts {
   readonly evidence?: "open" | "paid" | "cancelled" | "contested" | undefined;
   /** Whether the app supplied the key, so that a lost store or another device may have used it. */
   readonly hasAppKey?: boolean;
-  /** The state of the request that the key was derived from. */
-  readonly request?: "open" | "partlyPaid" | "paid" | undefined;
   /** Whether the store has a payment or a saved call. */
   readonly isStored?: boolean;
   readonly wasSent?: boolean;
@@ -24,21 +22,19 @@ export interface DisplayFacts {
 
 interface Display {
   readonly status: DisplayFacts["status"] | "checking" | "notSent" | "cancelling" | "cancelled";
-  readonly allowed: readonly ("pay" | "retry" | "review" | "cancel")[];
+  readonly allowed: readonly ("retry" | "review" | "cancel")[];
 }
 
 /** Returns the status to display for a payment, and the actions to offer. */
 export function decideDisplay(facts: DisplayFacts): Display {
-  const { status, evidence = "open", request } = facts;
-  if (status === "paid" || request === "paid") return show("paid");
+  const { status, evidence = "open" } = facts;
+  if (status === "paid") return show("paid");
   if (facts.isCancelled) return show("cancelled");
   if (facts.isLoading) return show("checking");
 
   if (status === "idle") {
     if (evidence !== "open") return show(evidence === "contested" ? "unknown" : evidence);
-    // Every device derives the same key and terms from a request, so paying it is safe without the store.
-    if (request === "open") return show("idle", "pay");
-    return show(request === undefined && facts.hasAppKey ? "unknown" : "idle");
+    return show(facts.hasAppKey ? "unknown" : "idle");
   }
 
   if (status === "unpaid" && evidence === "cancelled") return show("cancelled");
@@ -50,7 +46,7 @@ export function decideDisplay(facts: DisplayFacts): Display {
   }
 
   const cancel = facts.isStored ? (["cancel"] as const) : [];
-  if (request === "partlyPaid" || facts.cannotRetry) return show(outcome, ...cancel);
+  if (facts.cannotRetry) return show(outcome, ...cancel);
   if (facts.needsReview) return show(outcome, "review", ...cancel);
   return outcome === "pending" ? show(outcome, ...cancel) : show(outcome, "retry", ...cancel);
 }

@@ -2,7 +2,7 @@ import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { FlowWallet } from "./flow-wallet.ts";
 
 // The derived key is safe only because every device builds the same terms, so it cannot pay a remainder.
-export const PARTLY_PAID = new SdkError(
+const PARTLY_PAID = new SdkError(
   "InvalidPayment",
   "part of this request is paid or being paid, so paying it could overpay; ask for a new request for the missing amount",
   { data: { reason: "partlyPaid" } },

@@ -6,15 +6,7 @@ import { createIdempotencyKey, mainnet, openWallet, type PageWallet } from "@mob
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
 import { afterAll, afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { describeError } from "../worker.ts";
-import {
-  type UsePaymentFlow,
-  useBalance,
-  useHistory,
-  usePayment,
-  useReceipt,
-  useRequest,
-  useWallet,
-} from "./index.ts";
+import { type UsePaymentFlow, useBalance, useHistory, usePayment, useWallet } from "./index.ts";
 import { mount, removeWindow } from "./testing/mount.ts";
 
 const MOB = 10n ** 12n;
@@ -97,7 +89,7 @@ async function waitForPolls(wallet: PageWallet): Promise<void> {
 test("the key alone retries an expired payment, and the first receipt becomes received", async () => {
   const { wallet, bubble: before } = await confirm(() => (ledger.fate = "forgotten"));
   await poll(() => before.now.receipt && ledger.proposed.length).toBeTruthy();
-  const message = { receipt: before.now.receipt!, from: alice!, messageId: "1" };
+  const receipt = before.now.receipt!;
   const payee = await openTab(payeePhrase);
   expirePayments();
   await poll(() => before.now.status).toBe("unpaid");
@@ -107,7 +99,10 @@ test("the key alone retries an expired payment, and the first receipt becomes re
   bubble.now.retry();
   await poll(() => bubble.now.status).toBe("paid");
   await payee.sync();
-  expect(await payee.acceptReceipt(message)).toMatchObject({ state: "received", paymentRequestId: 7n });
+  expect(await payee.verifyReceipt(receipt, { from: alice! })).toMatchObject({
+    state: "received",
+    paymentRequestId: 7n,
+  });
 });
 
 test("a payment that was confirmed offline shows its amount, and waits for a retry", async () => {
@@ -153,9 +148,11 @@ test.each([
     await poll(() => bubble.now.receipt).toBeDefined();
     expect(bubble.now).toMatchObject({ payment: { id } });
     expect(bubble.now.actions.review).toBeUndefined();
-    const message = { receipt: bubble.now.receipt!, from: alice!, messageId: "1" };
+    const receipt = bubble.now.receipt!;
     await poll(() => bubble.now.status).toBe("paid");
-    expect(await (await openTab(payeePhrase)).acceptReceipt(message)).toMatchObject({ paymentRequestId: 7n });
+    expect(await (await openTab(payeePhrase)).verifyReceipt(receipt, { from: alice! })).toMatchObject({
+      paymentRequestId: 7n,
+    });
   },
 );
 
@@ -479,8 +476,6 @@ describe("an offline cancellation", () => {
     ["useBalance", useBalance],
     ["useHistory", useHistory],
     ["usePayment", (wallet) => usePayment(wallet, { idempotencyKey: "another" })],
-    ["useReceipt", (wallet) => useReceipt(wallet, { receipt: "", from: bob!, messageId: "1" })],
-    ["useRequest", (wallet) => useRequest(wallet, { request: "", from: bob! })],
   ])("resumes in %s alone after a reload and a failed read", async (_name, useHook) => {
     await cancelOffline();
     const wallet = await openTab();
@@ -578,88 +573,11 @@ test.each(["paid", "cancelled"])(
   },
 );
 
-test("a partly paid request shows what is missing, and cannot be paid", async () => {
-  const [wallet, payee] = [await openTab(), await openTab(payeePhrase)];
-  const { code: request } = await payee.paymentRequest({ amount: "6 MOB" });
-  const bubble = mount(() => useRequest(wallet, { request, from: bob! }));
-  await poll(() => bubble.now.missing?.value).toBe(6n * MOB);
-  bubble.now.payer!.review();
-  await poll(() => bubble.now.payer?.quote).toBeDefined();
-  await (await wallet.pay({ to: request, amount: "2 MOB" })).confirmed();
-  await poll(() => bubble.now.missing?.value).toBe(4n * MOB);
-  for (const action of ["confirm", "review", "confirm", "retry"] as const) bubble.now.payer![action]();
-  await waitForPolls(wallet);
-  expect(bubble.now).toMatchObject({
-    status: "open",
-    payer: { quote: undefined, error: { code: "InvalidPayment" } },
-  });
-  expect(ledger.proposed).toHaveLength(1);
-});
-
-test("a request with a pending payment under another key cannot be reviewed", async () => {
-  const [wallet, payee] = [await openTab(), await openTab(payeePhrase)];
-  const { code: request } = await payee.paymentRequest({ amount: "2 MOB" });
-  ledger.fate = "forgotten";
-  await wallet.pay({ to: request, amount: "1 MOB" });
-  const bubble = mount(() => useRequest(wallet, { request, from: bob! }));
-  await poll(() => bubble.now.status).toBe("open");
-  bubble.now.payer!.review();
-  await poll(() => bubble.now.payer?.error ?? bubble.now.payer?.quote).toBeDefined();
-  expect(describeError(bubble.now.payer?.error)).toMatch(/already has a payment/);
-});
-
 function goOffline() {
   return vi
     .spyOn(ledger, "networkState")
     .mockRejectedValue(new SdkError("NodeUnavailable", "offline", { retryable: true }));
 }
-
-test.each(["pending in this store", "paid by another device"])(
-  "a retry does not pay a request that is %s",
-  async (how) => {
-    const [wallet, payee] = [await openTab(), await openTab(payeePhrase)];
-    const other =
-      how === "pending in this store" ? await openTab() : await openTab(payerPhrase, memoryStore());
-    const { code: request } = await payee.paymentRequest({ amount: "2 MOB" });
-    const bubble = mount(() => useRequest(wallet, { request, from: bob! }));
-    await poll(() => bubble.now.payer).toBeDefined();
-    bubble.now.payer!.review();
-    await poll(() => bubble.now.payer?.quote).toBeDefined();
-    const outage = goOffline();
-    bubble.now.payer!.confirm();
-    await poll(() => bubble.now.payer?.status).toBe("unpaid");
-    outage.mockRestore();
-    // The user taps before the bubble has noticed the other payment.
-    const { retry } = bubble.now.payer!;
-    if (how === "pending in this store") ledger.fate = "forgotten";
-    await other.pay({ to: request });
-    const pay = vi.spyOn(wallet, "pay");
-    retry();
-    await poll(() => pay.mock.settledResults[0]?.type).toMatch(/fulfilled|rejected/);
-    expect(pay.mock.settledResults[0]?.value).toMatchObject({
-      data: { reason: "partlyPaid", outcome: "unpaid" },
-    });
-  },
-);
-
-test("an expired transaction is not rebuilt for a request that another device has paid", async () => {
-  const [wallet, payee] = [await openTab(), await openTab(payeePhrase)];
-  const device = await openTab(payerPhrase, memoryStore());
-  const { code: request } = await payee.paymentRequest({ amount: "2 MOB" });
-  const bubble = mount(() => useRequest(wallet, { request, from: bob! }));
-  await poll(() => bubble.now.payer).toBeDefined();
-  bubble.now.payer!.review();
-  await poll(() => bubble.now.payer?.quote).toBeDefined();
-  ledger.fate = "forgotten";
-  const pay = vi.spyOn(wallet, "pay");
-  bubble.now.payer!.confirm();
-  await poll(() => pay.mock.settledResults[0]?.type).toBe("fulfilled");
-  ledger.fate = "appended";
-  await (await device.pay({ to: request })).confirmed();
-  expirePayments();
-  await poll(() => bubble.now.payer?.payment?.outcome).toMatch(/paid/);
-  expect((await payee.sync()).balance().total).toBe(2n * MOB);
-});
 
 test("another tab shows a payment as unknown during its merges, and a stop there ends it", async () => {
   ledger.fund(alice!, Array<bigint>(4).fill(3n * MOB));
@@ -741,34 +659,23 @@ test("a bubble shows another tab's payment while its own sync is stalled", async
   await poll(() => bubble.now.status).toBe("paid");
 });
 
-test("bubbles read the wallet only if their own key or request changes, in any tab", async () => {
-  const [wallet, other, payee] = [await openTab(), await openTab(), await openTab(payeePhrase)];
+test("bubbles read the wallet only if their own key changes, in any tab", async () => {
+  const [wallet, other] = [await openTab(), await openTab()];
   const paid = await wallet.pay({ to: bob!, amount: "1 MOB" });
   await paid.confirmed();
-  const requests = [
-    await payee.paymentRequest({ amount: "1 MOB" }),
-    await payee.paymentRequest({ amount: "2 MOB" }),
-  ];
   const [settled, idle] = [await mountBubble(wallet, paid.id), await mountBubble(wallet)];
-  const [open, changing] = requests.map(({ code }) =>
-    mount(() => useRequest(wallet, { request: code, from: bob! })),
-  );
-  await poll(() => [open?.now.payer?.isLoading, changing?.now.payer?.isLoading]).toEqual([false, false]);
   await waitForPolls(wallet);
-  const [payment, checkRequest] = [vi.spyOn(wallet, "payment"), vi.spyOn(wallet, "checkRequest")];
-  const renders = [settled.renders.length, open?.renders.length];
+  const payment = vi.spyOn(wallet, "payment");
+  const renders = settled.renders.length;
 
   ledger.fund(stranger, [1n]);
   await waitForPolls(wallet);
-  expect([payment.mock.calls, checkRequest.mock.calls]).toEqual([[], []]);
+  expect(payment.mock.calls).toEqual([]);
 
-  await (await other.pay({ to: requests[1]!.code }, { idempotencyKey: key })).confirmed();
-  await poll(() => [idle.now.status, changing?.now.status]).toEqual(["paid", "paid"]);
+  await (await other.pay(invoice, { idempotencyKey: key })).confirmed();
+  await poll(() => idle.now.status).toBe("paid");
   expect(new Set(payment.mock.calls.flat())).toEqual(new Set([key]));
-  expect(new Set(checkRequest.mock.calls.map(([{ request }]) => request))).toEqual(
-    new Set([requests[1]!.code]),
-  );
-  expect([settled.renders.length, open?.renders.length]).toEqual(renders);
+  expect(settled.renders).toHaveLength(renders);
 });
 
 test("a bubble notices a change that many later ones have displaced", async () => {

@@ -48,7 +48,6 @@ async function recordRequests(isPaid: boolean) {
   // The first sync starts a warm-up, whose request must not be recorded.
   await wallet.sync();
   const request = await wallet.paymentRequest({ amount: "20 MOB" });
-  const bill = await contact.paymentRequest({ amount: "1 MOB" });
   await wallet.gifts.create(4n * MOB);
   await wallet.swaps.offer(5n * MOB, { value: 5n, tokenId: 1n });
   const incoming = await contact.prepare({ to: request.code });
@@ -69,22 +68,16 @@ async function recordRequests(isPaid: boolean) {
     useWallet: hooks.useWallet(async () => wallet, []),
     useBalance: hooks.useBalance(wallet),
     useHistory: hooks.useHistory(wallet),
-    useReceipt: hooks.useReceipt(wallet, { receipt: receipt.text, from, messageId: "1" }),
-    useRequest: hooks.useRequest(wallet, { request: request.code, to: from }),
     usePayment: hooks.usePayment(wallet, { idempotencyKey: "pending" }),
     useChat: hooks.useChat(wallet, { domain: "example.com", user: "alice", send }),
     useConversation: hooks.useConversation(chat, "room", messages),
-    bill: hooks.useRequest(wallet, { request: bill.code, from }),
     waiting: hooks.usePayment(wallet, { idempotencyKey: "waiting" }),
   }));
   expect(Object.keys(app.now)).toEqual(expect.arrayContaining(Object.keys(hooks)));
   await poll(() => app.now).toMatchObject({
     useBalance: { balance: {} },
-    useReceipt: { status: "pending" },
-    useRequest: { status: "open" },
     usePayment: { status: "pending" },
     useConversation: { bubbles: [{ status: "open" }] },
-    bill: { status: "open" },
   });
   // This review waits for the pending payment's change, and the incoming payment would also cover it.
   app.now.waiting.review({ to: own, amount: "1.5 MOB" });
@@ -109,11 +102,7 @@ async function recordRequests(isPaid: boolean) {
   const payStranger = () => ledger.fund(stranger, [1n]);
   ledger.fates.push("appended");
   const first = await recordBlock(isPaid ? () => ledger.propose(built.tx) : payStranger);
-  if (isPaid)
-    await poll(() => app.now).toMatchObject({
-      useReceipt: { status: "received" },
-      useRequest: { status: "paid" },
-    });
+  if (isPaid) expect(await wallet.verifyReceipt(receipt.text, { from })).toMatchObject({ state: "received" });
   const second = await recordBlock(payStranger);
   app.unmount();
   return [first, second];

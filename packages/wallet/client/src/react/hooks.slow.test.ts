@@ -6,7 +6,7 @@ import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { useBalance, useHistory, usePayment, useReceipt, useRequest, useWallet } from "./index.ts";
+import { useBalance, useHistory, usePayment, useWallet } from "./index.ts";
 import { mount, removeWindow } from "./testing/mount.ts";
 
 const MOB = 10n ** 12n;
@@ -299,49 +299,21 @@ test("confirm never pays more than the reviewed fee", async () => {
   expect(await countPayments()).toBe(0n);
 });
 
-test("a hundred bubbles share one sync loop, and only the first shows the amount", async () => {
-  const [payer, payee] = [await openSynced(mnemonic), await openSynced(generateMnemonic())];
-  const payment = await payer.prepare({ to: payee.address, amount: "1 MOB" });
-  const receipt = (await payment.receipts())[0]!.text;
+test("a hundred components share one sync loop", async () => {
+  const wallet = await openSynced(mnemonic);
   const reads = vi.spyOn(ledger, "networkState");
-  const bubbles = Array.from({ length: 100 }, (_, id) =>
-    mount(() => useReceipt(payee, { receipt, from: { ...alice }, messageId: String(id) })),
-  );
-  await poll(() => bubbles.some(({ now }) => now.status === "checking")).toBe(false);
-  expect(bubbles.map(({ now }) => now)).toEqual([
-    { status: "pending" },
-    ...Array(99).fill({ status: "repeated" }),
-  ]);
-  expect(reads.mock.calls.length).toBeGreaterThan(0);
+  const components = Array.from({ length: 100 }, () => mount(() => useBalance(wallet)));
+  await poll(() => reads.mock.calls.length > 0 && components.every(({ now }) => now.balance)).toBe(true);
   expect(reads.mock.calls.length).toBeLessThan(20);
-  await (await payer.submit(payment)).confirmed();
-  await payee.sync();
-  await poll(() => bubbles[0]!.now.status).toBe("received");
-  expect(bubbles.flatMap(({ now }) => now.amount ?? [])).toEqual([{ value: MOB, tokenId: 0n }]);
 });
 
-test("both sides see a request become paid, and the history follows the contact's name", async () => {
-  const [wallet, requester] = [await openSynced(mnemonic), await openSynced(generateMnemonic())];
-  const from = await wallet.encodePrintable({ kind: "publicAddress", address: requester.address });
-  const { code: request } = await requester.paymentRequest({ amount: "2 MOB", note: "Lunch" });
-  const own = mount(() => useRequest(requester, { request, to: alice }));
-  const bubble = mount(() => useRequest(wallet, { request, from }));
-  await poll(() => [own.now.status, bubble.now.status]).toEqual(["open", "open"]);
-  expect([own.now.payer, bubble.now.note]).toEqual([undefined, "Lunch"]);
-  bubble.now.payer!.review();
-  await poll(() => bubble.now.payer?.quote?.amount.value).toBe(2n * MOB);
-  bubble.now.payer!.confirm();
-  await poll(() => bubble.now.status).toBe("paid");
-  await requester.sync();
-  await poll(() => own.now.status).toBe("paid");
-  expect(await wallet.checkRequest({ request, from })).toMatchObject({
-    idempotencyKey: bubble.now.payer?.payment?.id,
-  });
+test("the history follows the contact's name", async () => {
+  const [wallet, contact] = [await openSynced(mnemonic), await openSynced(generateMnemonic())];
+  const from = String(contact.address);
+  await (await wallet.pay({ to: from, amount: "2 MOB" })).confirmed();
 
   switchDevice();
   const restored = await openSynced(mnemonic);
-  const again = mount(() => useRequest(restored, { request, from }));
-  await poll(() => again.now.payer?.status).toBe("paid");
   let name = "Bob";
   const history = mount(() => useHistory(restored, { contacts: new Map([[name, from]]) }));
   await poll(() => history.now.entries?.[0]?.counterparties[0]?.contact).toBe("Bob");

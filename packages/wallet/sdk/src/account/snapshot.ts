@@ -1,13 +1,12 @@
-import type { PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
 import { preventProxy } from "../prevent-proxy.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import { readTokenId } from "../token-id.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
-import { type ActivityEntry, activityOf } from "./activity.ts";
 import { attachToken, NO_BALANCE } from "./no-balance.ts";
 import type { UnverifiedTxOut, WalletTxOut } from "./outputs/wallet-tx-out.ts";
+import { groupPaidRequests, type RequestPayment } from "./paid-requests.ts";
 import { type Coverage, limitCoverage } from "./state/coverage.ts";
 
 /** The maximum number of blocks that a snapshot can fall behind before it is reported as lagging. */
@@ -56,11 +55,6 @@ interface SnapshotOptions {
   readonly heights: ServiceHeights;
   /** The outputs that are available for new payments. */
   readonly spendable: ReadonlySet<WalletTxOut>;
-  readonly activity: (
-    outputs: readonly WalletTxOut[],
-    unverified: readonly UnverifiedTxOut[],
-    contacts: ReadonlyMap<string, PublicAddress>,
-  ) => readonly ActivityEntry[];
 }
 
 /** An immutable view of an account's funds at one block. Get one from `wallet.sync()` or `wallet.snapshot`. */
@@ -193,17 +187,6 @@ export class Snapshot {
   }
 
   /**
-   * Returns the received and sent payments, oldest first. A counterparty is named if `contacts` contains its address.
-   *
-   * @throws SdkError `HistoryPaged` if the wallet was opened with `history: "paged"`.
-   * @deprecated Use `OpenWallet.history`, which also identifies swaps, burns and self-transfers, marks incomplete entries
-   * and reads one page at a time.
-   */
-  activity(contacts: ReadonlyMap<string, PublicAddress> = new Map()): readonly ActivityEntry[] {
-    return this.#options.activity(this.outputs, this.unverified, contacts);
-  }
-
-  /**
    * Returns received payments, grouped by the payment request id in their memos.
    *
    * The payer chooses that id, so check each entry's token, amount and `subaddressIndex` against the request.
@@ -225,13 +208,8 @@ export class Snapshot {
    * );
    * ```
    */
-  paidRequests(): ReadonlyMap<bigint, readonly ActivityEntry[]> {
-    const paid = new Map<bigint, ActivityEntry[]>();
-    for (const entry of this.activity()) {
-      const { kind, paymentRequestId: id } = entry;
-      if (kind === "received" && id !== undefined) paid.set(id, [...(paid.get(id) ?? []), entry]);
-    }
-    return paid;
+  paidRequests(): ReadonlyMap<bigint, readonly RequestPayment[]> {
+    return groupPaidRequests([...this.outputs, ...this.unverified]);
   }
 
   /**
@@ -297,7 +275,6 @@ export function takeSnapshot(
     isPaged: source.outputs.history.isPaged,
     unspent: source.outputs.unspent(),
     spendable: new Set(source.outputs.spendable().filter((output) => !isReserved(output))),
-    activity: (some, others, contacts) => activityOf(account, some, contacts, others),
   });
 }
 

@@ -1,7 +1,7 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
-import { isPaidBy } from "../messages/sender.ts";
 import type { PaymentContext } from "../payments/context.ts";
+import { isPaidBy } from "../payments/sender.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";

@@ -5,7 +5,7 @@
 import { CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import { paymentRequestIdOf, statedPayment } from "../account/activity.ts";
+import { paymentRequestIdOf, statedPayment } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { LedgerChanges, LedgerEntry, LogPosition } from "./model.ts";

@@ -27,7 +27,9 @@ test("a gift code can be claimed once, for its full amount", async () => {
   const claimed = await taker.gifts.claim(gift.code, { note: "from Alice" });
   expect(await claimed.confirmed(QUICKLY)).toBe(3n);
   expect((await taker.sync()).balance().total).toBe(2n * MOB - FEE);
-  expect(taker.snapshot.activity()).toMatchObject([{ kind: "received", amount: 2n * MOB - FEE }]);
+  expect((await taker.history()).entries).toMatchObject([
+    { kind: "giftReceived", amount: { value: 2n * MOB - FEE } },
+  ]);
   // Repeat the claim, also from another device of the same account.
   expect((await taker.gifts.claim(gift.code)).status).toEqual({ state: "paid", blockIndex: 3n });
   await using phone = await walletOf(bob, ledger);
@@ -42,21 +44,20 @@ test("a gift code can be claimed once, for its full amount", async () => {
   await expect(giver.gifts.cancel(gift)).rejects.toMatchObject(gone);
 });
 
-test("activity describes each step of a gift, also after a restore", async () => {
+test("the history describes each step of a gift, also after a restore", async () => {
   await using giver = await walletOf(alice, ledger);
   await using taker = await walletOf(bob, ledger);
   const [claimed, cancelled] = [await giver.gifts.create(2n * MOB), await giver.gifts.create(MOB)];
   await (await taker.gifts.claim(claimed.code)).confirmed(QUICKLY);
   await (await giver.gifts.cancel(cancelled)).confirmed(QUICKLY);
   await using restored = await walletOf(alice, ledger);
-  expect((await restored.sync()).activity().slice(1)).toMatchObject([
-    { amount: 0n, fee: FEE, gift: { event: "funded", value: 2n * MOB } },
-    { amount: 0n, fee: FEE, gift: { event: "funded", value: MOB } },
-    { amount: 2n * MOB, fee: 0n, gift: { event: "claimed", value: 2n * MOB } },
-    { amount: 0n, fee: FEE, gift: { event: "cancelled", value: MOB } },
-  ]);
-  expect((await taker.sync()).activity()).toMatchObject([
-    { gift: { event: "received", value: 2n * MOB - FEE } },
+  await restored.sync();
+  const fee = { value: FEE };
+  expect((await restored.history({ limit: 4 })).entries).toMatchObject([
+    { kind: "giftCancelled", amount: { value: MOB - FEE }, fee },
+    { kind: "giftClaimed", amount: { value: 2n * MOB }, fee: undefined },
+    { kind: "giftFunded", amount: { value: MOB }, fee },
+    { kind: "giftFunded", amount: { value: 2n * MOB }, fee },
   ]);
 });
 

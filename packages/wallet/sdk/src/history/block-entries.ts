@@ -4,8 +4,8 @@
  * only the rest, so a stored payment can neither hide another device's spend nor make a forged memo look funded.
  */
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
-import type { MemoReader } from "../account/activity.ts";
 import type { AccountBlock } from "../account/archive/account-blocks.ts";
+import type { MemoReader } from "../account/memo-reader.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { PaymentSummary } from "../payments/journal/state.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";

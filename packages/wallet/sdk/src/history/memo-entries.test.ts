@@ -36,17 +36,13 @@ async function describeBlock(outputs: readonly TxOut[], options: { readonly gapL
     (await wallet.sync()).unspent.map(({ keyImage }) => keyImage),
   );
   const entries = (await readCheckedHistory(wallet)).slice(0, -1);
-  const rows = wallet.snapshot.activity().slice(1);
-  return {
-    history: entries
-      .map(({ kind, amount, isIncomplete }) => `${kind} ${amount.value}${isIncomplete ? "?" : ""}`)
-      .sort(),
-    activity: rows.map(({ kind, amount }) => `${kind} ${amount}`).sort(),
-  };
+  return entries
+    .map(({ kind, amount, isIncomplete }) => `${kind} ${amount.value}${isIncomplete ? "?" : ""}`)
+    .sort();
 }
 
 // A question mark stands for `isIncomplete`.
-test.each<[string, TxOut[], string[], string[]?]>([
+test.each<[string, TxOut[], string[]]>([
   ["change on another subaddress", [changeAt(7n, 87n, 11n)], ["sent 11"]],
   ["change beyond the gap limit", [changeAt(150n, 87n, 11n)], ["sent 11"]],
   ["two payments", [changeAt(7n, 47n, 11n), changeAt(0n, 33n, 5n)], ["sent 11", "sent 5"]],
@@ -94,34 +90,28 @@ test.each<[string, TxOut[], string[], string[]?]>([
       return outputWith(alice.subaddress(7n), value, memo);
     }),
     ["merge 98"],
-    ["sent 0"],
   ],
   [
     "a payment of 0 to the change subaddress",
     [outputTo(ownChange, 0n), changeAt(CHANGE_SUBADDRESS, 98n, 0n, ownChange)],
     ["selfTransfer 0"],
-    ["sent 0"],
   ],
   [
     "a payment to the change subaddress with its change elsewhere",
     [outputTo(ownChange, 5n), changeAt(7n, 93n, 5n, ownChange)],
     ["selfTransfer 5"],
-    ["sent 0"],
   ],
   [
     "a deposit on the change subaddress that equals a payment",
     [outputTo(ownChange, 11n), changeAt(CHANGE_SUBADDRESS, 87n, 11n)],
     ["received 11", "sent 11"],
   ],
-])("history and activity read %s", async (_, outputs, history, activity) => {
-  expect(await describeBlock(outputs)).toEqual({
-    history,
-    activity: activity ?? history.map((line) => line.replace("?", "")),
-  });
+])("the history reads %s", async (_, outputs, history) => {
+  expect(await describeBlock(outputs)).toEqual(history);
 });
 
 test("an outflow is incomplete if its change may be on an untracked subaddress", async () => {
-  expect((await describeBlock([changeAt(7n, 87n, 11n)], { gapLimit: 0n })).history).toEqual(["sent 100?"]);
+  expect(await describeBlock([changeAt(7n, 87n, 11n)], { gapLimit: 0n })).toEqual(["sent 100?"]);
 });
 
 test("a payment to the change subaddress is the same self-transfer with and without the store", async () => {

@@ -1,7 +1,7 @@
 import { burnAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { hasChangeMemo, type MemoReader, type MemoReading, readChangeMemo } from "../account/activity.ts";
-import { isGift, type UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
+import { hasChangeMemo, type MemoReader, type MemoReading, readChangeMemo } from "../account/memo-reader.ts";
+import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { sumOf } from "../payments/plan/inputs.ts";
 import { type Flows, locateEntry } from "./block-flows.ts";
 import type { HistoryEntry, HistoryKind } from "./entry.ts";
@@ -30,8 +30,7 @@ export function readMemoEntries(memos: MemoReader, flows: Flows, isAdopted = fal
       received: received.filter(hasToken),
       spent: spent.filter(hasToken),
     };
-    const read = (trustsAllMemos: boolean) =>
-      memos.read(turnover, new Set(turnover.spent.filter(isGift)), trustsAllMemos);
+    const read = (trustsAllMemos: boolean) => memos.read(turnover, trustsAllMemos);
     const isUnverified = memos.mayHaveSpentMore(blockIndex, tokenId);
     // If only one output can be the change, its memo can show that the spend had more inputs than the wallet knows.
     const hasOneCandidate = turnover.spent.length > 0 && turnover.received.length === 1;

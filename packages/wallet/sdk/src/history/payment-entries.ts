@@ -1,7 +1,7 @@
 import { CHANGE_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
 import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { type MemoReader, readChangeMemo } from "../account/activity.ts";
+import { type MemoReader, readChangeMemo } from "../account/memo-reader.ts";
 import type { AttemptSummary } from "../payments/journal/attempt.ts";
 import { isOpen, type PaymentSummary } from "../payments/journal/state.ts";
 import type { PaymentOutput } from "../payments/model/outputs.ts";

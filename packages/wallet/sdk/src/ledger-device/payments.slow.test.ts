@@ -23,8 +23,9 @@ describe("a wallet with a Ledger device", () => {
     expect(promptIn(statuses)).toEqual({ kind: "approveTransaction", blindHash, alteredAddresses: [] });
     expect((await wallet.sync()).balance()).toMatchObject({ spendable: 9n * MOB - FEE, unverified: 0n });
     await using payee = await walletOf(bob, ledger);
-    const [received] = (await payee.sync()).activity(new Map([["Alice", wallet.address]]));
-    expect(received).toMatchObject({ amount: MOB, counterparty: { contact: "Alice" } });
+    await payee.sync();
+    const { entries } = await payee.history({ contacts: new Map([["Alice", wallet.address]]) });
+    expect(entries).toMatchObject([{ amount: { value: MOB }, counterparties: [{ contact: "Alice" }] }]);
   });
 
   test("pays with two outputs under the default key, with change to another subaddress", async () => {

@@ -30,8 +30,8 @@ test("merging reports the cost of each step, and makes the amount payable in one
     { stepsLeft: 1, outputs: 3, amount: 5n * MOB - FEE, fee: FEE },
   ]);
   expect((await wallet.quote(goal)).merges).toBe(0);
-  const merged = { kind: "sent", amount: 0n, fee: FEE, recipients: 0 };
-  expect(wallet.snapshot.activity().slice(8)).toMatchObject([merged, merged]);
+  const merged = { kind: "merge", fee: { value: FEE }, balanceChanges: [{ value: -FEE }] };
+  expect((await wallet.history({ limit: 3 })).entries).toMatchObject([merged, merged, { kind: "received" }]);
 });
 
 test("merges only approved steps, and resumes an approved step after a crash", async () => {

@@ -29,8 +29,11 @@ test("a payment from one subaddress spends only its outputs, and returns the cha
   await (await wallet.pay(order, payOptions)).confirmed(QUICKLY);
   await wallet.sync();
   expect(heldBy(wallet)).toEqual([3n * MOB, MOB - FEE]);
-  const sent = { kind: "sent", amount: 2n * MOB, fee: FEE, recipients: 1 };
-  expect(wallet.snapshot.activity().slice(5)).toEqual([expect.objectContaining(sent)]);
+  const sent = { kind: "sent", amount: { value: 2n * MOB }, fee: { value: FEE }, payeeCount: 1 };
+  expect((await wallet.history({ limit: 2 })).entries).toMatchObject([
+    sent,
+    { kind: "received", amount: { value: 50n * MOB } },
+  ]);
   await expect(wallet.pay(order, { ...payOptions, idempotencyKey: "again" })).rejects.toMatchObject({
     code: "InsufficientFunds",
   });
@@ -81,7 +84,12 @@ test("a burn carries its redemption memo", async () => {
   const redemption = new Uint8Array(64).fill(7);
   const burnt = await wallet.pay({ to: burnAddress(), amount: MOB }, { memos: { redemption } });
   await burnt.confirmed(QUICKLY);
-  expect((await wallet.sync()).activity().at(-1)).toMatchObject({ kind: "sent", amount: MOB, fee: FEE });
+  await wallet.sync();
+  expect((await wallet.history()).entries[0]).toMatchObject({
+    kind: "burn",
+    amount: { value: MOB },
+    fee: { value: FEE },
+  });
   await expect(
     wallet.pay({ to: bob.defaultSubaddress, amount: MOB }, { memos: { redemption } }),
   ).rejects.toThrow("burn");

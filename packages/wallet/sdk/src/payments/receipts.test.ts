@@ -77,7 +77,8 @@ test("a payment request is paid through its code, and matched by its id", async 
   const paid = (await payee.sync()).paidRequests();
   expect(paid.get(request.id)).toMatchObject([{ amount: MOB, tokenId: 0n, subaddressIndex: 7n }]);
   expect(paid.get(id)).toBeUndefined();
-  expect((await payer.sync()).activity().at(-1)).toMatchObject({
+  expect((await payer.sync()).paidRequests().size).toBe(0);
+  expect((await payer.history()).entries[0]).toMatchObject({
     kind: "sent",
     paymentRequestId: request.id,
   });

@@ -13,12 +13,17 @@ import {
 import { WireError } from "@mobilecoin-ts/wire";
 import { base64 } from "@scure/base";
 import type { AccountSource } from "../account/account-source.ts";
+import { paymentRequestIdOf } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
+import { SdkError } from "../error.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import { readContact } from "./contacts.ts";
 import { prefixOf } from "./journal/attempt.ts";
 import { outputsOf, type PaymentRecord } from "./journal/state.ts";
+import { describeNonRecord } from "./model/field-matching.ts";
 import { canonicalLeg, type PaymentTerms, payeesOf } from "./model/terms.ts";
+import { isPaidBy } from "./sender.ts";
 
 /** The wallet internals needed to verify a receipt. */
 interface Recipient {
@@ -53,6 +58,15 @@ export interface PaidOutput extends Amount {
   readonly sharedSecret: Uint8Array;
 }
 
+/** The options of `verifyReceipt`. */
+export interface ReceiptOptions {
+  /**
+   * The address that the output's memo must authenticate as its sender. Use the address that you have stored for the
+   * receipt's author, and never one that arrives with the receipt.
+   */
+  readonly from: PublicAddress | string;
+}
+
 /** The result of verifying a receipt. */
 export type ReceiptStatus =
   | ({
@@ -64,6 +78,8 @@ export type ReceiptStatus =
        * only once.
        */
       readonly publicKey: Uint8Array;
+      /** The payment request id in the memo, if any. `paidRequests` lists such a payment too, so credit it in only one way. */
+      readonly paymentRequestId?: bigint;
     } & Amount)
   /** The wallet has not found the output yet, and there is no guarantee that it ever will. */
   | { readonly state: "pending" }
@@ -81,8 +97,9 @@ export type ReceiptStatus =
        * - `confirmation`: the receipt is forged, or is not for a payment to this account.
        * - `amount`: the amount cannot be decrypted, or differs from the output's amount.
        * - `tombstone`: the tombstone block is further in the future than the network allows.
+       * - `sender`: the options have `from`, and the output is not a payment from that address to this account.
        */
-      readonly why: "encoding" | "confirmation" | "amount" | "tombstone";
+      readonly why: "encoding" | "confirmation" | "amount" | "tombstone" | "sender";
     };
 
 /** Returns the outputs that a payment creates for its recipients, in the order of `terms`. */
@@ -124,7 +141,12 @@ export function receiptsOf(
 }
 
 /** Implements `OpenWallet.verifyReceipt`. */
-export async function verifyReceipt(core: Recipient, encoded: Uint8Array | string): Promise<ReceiptStatus> {
+export async function verifyReceipt(
+  core: Recipient,
+  encoded: Uint8Array | string,
+  options: ReceiptOptions | undefined,
+): Promise<ReceiptStatus> {
+  const sender = options === undefined ? undefined : readSender(options);
   const claim = readReceipt(core.account, encoded);
   if ("why" in claim) return { state: "invalid", why: claim.why };
   await core.sync();
@@ -137,12 +159,35 @@ export async function verifyReceipt(core: Recipient, encoded: Uint8Array | strin
   const found = await findReceiptOutput(core.source, claim);
   if (found.state === "pending" && !isPossible) return { state: "invalid", why: "tombstone" };
   if (found.state !== "received") return found;
-  const {
-    amount: { value, tokenId },
+  if (sender !== undefined && !isPaidBy(core.account, found.output, sender))
+    return { state: "invalid", why: "sender" };
+  const { amount, blockIndex, txOut, memo } = found.output;
+  return {
+    state: "received",
+    value: amount.value,
+    tokenId: amount.tokenId,
     blockIndex,
-    txOut,
-  } = found.output;
-  return { state: "received", value, tokenId, blockIndex, publicKey: txOut.publicKey };
+    publicKey: txOut.publicKey,
+    ...paymentRequestIdOf(memo),
+  };
+}
+
+/**
+ * Returns the sender that the options require. They must have one, so that a misspelled option or a customer without a
+ * stored address cannot turn the check off.
+ */
+function readSender(options: ReceiptOptions): PublicAddress {
+  const reject = (problem: string) =>
+    new SdkError("InvalidPayment", `verifyReceipt(receipt, options): ${problem}`);
+  const type = describeNonRecord(options);
+  if (type !== undefined) throw reject(`expected the options to be an object such as { from }, got ${type}`);
+  const [other] =
+    Object.entries(options).find(([name, value]) => name !== "from" && value !== undefined) ?? [];
+  if (other !== undefined)
+    throw reject(
+      `this call does not accept \`${other}\`; pass only \`from\`, and credit each \`publicKey\` once`,
+    );
+  return readContact(options.from, "`from`");
 }
 
 /** A receipt for this account, and the amount that it states. Anyone who knows the address can create one. */
@@ -152,7 +197,7 @@ interface ReceiptClaim {
 }
 
 /** Looks up a receipt's output in the synced state. */
-export async function findReceiptOutput(
+async function findReceiptOutput(
   { outputs }: AccountSource,
   { receipt, amount }: ReceiptClaim,
 ): Promise<

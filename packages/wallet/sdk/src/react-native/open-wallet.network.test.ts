@@ -53,7 +53,7 @@ test("a wallet in a WebView prepares and submits a valid payment", async () => {
   expect((await wallet.findPayment({ tx: ledger.proposed[0]! }))?.attempt?.id).toBe(prepared.txHash);
   await expectPaid(ledger, wallet);
   expect((await wallet.history({ limit: 1 })).entries).toMatchObject([{ paymentId: prepared.id }]);
-  expect((await wallet.snapshot.activity()).at(-1)).toMatchObject({ kind: "sent", amount: MOB });
+  expect(await wallet.snapshot.paidRequests()).toEqual(new Map());
   await expect(wallet.pay({ ...invoice, amount: 9n * MOB })).rejects.toMatchObject({
     code: "InsufficientFunds",
     data: { amount: 9n * MOB },

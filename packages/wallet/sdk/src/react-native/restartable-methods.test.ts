@@ -139,3 +139,16 @@ test("a restart continues a sweep with its original amount", async () => {
   expect((await sweep).amount).toBe(amount);
   expect(approve.mock.calls).toMatchObject([[{ amount, merges: 1 }], [{ amount, merges: 0 }]]);
 });
+
+test("a snapshot's methods reach the next engine after a restart", async () => {
+  const { ledger, phone, wallet } = await open();
+  const snapshot = await wallet.sync();
+  const earlier = await snapshot.at(1n);
+  const outputs = await snapshot.outputs;
+  phone.view.terminate();
+  ledger.fund(wallet.address, [MOB]);
+  expect((await wallet.sync()).revision).toBeGreaterThan(2 ** 32);
+  expect(outputs).toHaveLength(1);
+  expect([await snapshot.outputs, await earlier.outputs]).toEqual([outputs, []]);
+  expect(await snapshot.paidRequests()).toEqual(new Map());
+});

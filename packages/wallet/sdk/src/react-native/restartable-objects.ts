@@ -66,10 +66,15 @@ function isVerdict(error: unknown, args: readonly unknown[]): boolean {
   return findErrorOutcome(error) !== undefined || signalIn(args)?.aborted === true;
 }
 
+/** Returns whether an object has these members of `Type`. The type checker rejects a name that `Type` lacks. */
+function hasMembers<Type>(copy: object, ...names: readonly (keyof Type)[]): boolean {
+  return names.every((name) => name in copy);
+}
+
 function isPayment(copy: object): copy is FromWorker<Payment> {
-  return "confirmed" in copy && "signingRequest" in copy;
+  return hasMembers<Payment>(copy, "confirmed", "signingRequest");
 }
 
 function isSnapshot(copy: object): copy is ReceivedSnapshot {
-  return "activity" in copy && "revision" in copy;
+  return hasMembers<ReceivedSnapshot>(copy, "isSnapshot");
 }

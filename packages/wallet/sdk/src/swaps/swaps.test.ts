@@ -217,11 +217,10 @@ test("offered funds stay reserved across restarts until the offer is cancelled o
   expect(await wallet.payment(id)).toMatchObject({ purpose: "cancelSwap" });
   expect(await wallet.swaps.inspect(offer.bytes)).toMatchObject({ state: "cancelled" });
   expect((await wallet.sync()).balance().spendable).toBe(5n * MOB - FEE);
-  expect(wallet.snapshot.activity().at(-1)).toMatchObject({
-    kind: "sent",
-    amount: 0n,
-    fee: FEE,
-    recipients: 0,
+  expect((await wallet.history()).entries[0]).toMatchObject({
+    kind: "swapCancelled",
+    fee: { value: FEE },
+    balanceChanges: [{ value: -FEE }],
   });
   ledger.append([]);
   ledger.append([]);

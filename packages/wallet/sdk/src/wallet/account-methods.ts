@@ -6,20 +6,15 @@ import type { Balance, Snapshot } from "../account/snapshot.ts";
 import { type Coverage, limitCoverage } from "../account/state/coverage.ts";
 import type { Subaddresses } from "../account/subaddresses/subaddress-book.ts";
 import { findSubaddresses, type SubaddressSearchOptions } from "../account/subaddresses/subaddress-search.ts";
-import { ReceiptInbox, type ReceiptMessage, type ReceiptMessageStatus } from "../messages/receipt-inbox.ts";
-import {
-  RequestChecker,
-  type RequestMessage,
-  type RequestMessageStatus,
-} from "../messages/request-checker.ts";
-import type { RequestTotal } from "../messages/request-total.ts";
+import type { RequestTotal } from "../history/request-total.ts";
+import { RequestTotals } from "../history/request-totals.ts";
 import type { LedgerHeights } from "../network/ledger-access.ts";
 import {
   type PaymentRequestOptions,
   type RequestedPayment,
   requestPayment,
 } from "../payments/payment-request.ts";
-import { type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
+import { type ReceiptOptions, type ReceiptStatus, verifyReceipt } from "../payments/receipts.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { ScannedBlock } from "../scan/scanned-block.ts";
 import { viewKeyOf } from "../signing/account-keys.ts";
@@ -36,14 +31,12 @@ const BLOCKS_PER_READ = 2048;
 /** The members of `OpenWallet` that sync the account and report its addresses, funds and incoming payments. */
 export abstract class AccountMethods {
   readonly #core: WalletCore;
-  readonly #inbox: ReceiptInbox;
-  readonly #requests: RequestChecker;
+  readonly #requests: RequestTotals;
 
   constructor(core: WalletCore) {
     preventProxy(this, "OpenWallet");
     this.#core = core;
-    this.#inbox = new ReceiptInbox(core.context, core.options.records, core.options.rescan === true);
-    this.#requests = new RequestChecker(core.context, core.earmarks.log, () => this.receivedOutputs());
+    this.#requests = new RequestTotals(core.context, core.earmarks.log, () => this.receivedOutputs());
   }
 
   /** The account's default address. */
@@ -201,7 +194,6 @@ export abstract class AccountMethods {
   async sync(options: SyncOptions = {}): Promise<Snapshot> {
     await this.#core.reload();
     await this.catchUp(options);
-    await this.#inbox.recordSync();
     return this.snapshot;
   }
 
@@ -369,7 +361,6 @@ export abstract class AccountMethods {
         sync: async (syncOptions) => {
           await this.#core.reload();
           await this.#core.syncAndCompare(syncOptions);
-          await this.#inbox.recordSync();
         },
         firstEvent: () => (this.blockCount > 0n ? { type: "snapshot", snapshot: this.snapshot } : undefined),
       },
@@ -378,44 +369,18 @@ export abstract class AccountMethods {
   }
 
   /**
-   * Syncs, and checks a receipt from a payer.
+   * Syncs unless `events` or a React hook is keeping the wallet current, and checks a receipt from a payer.
    *
    * Receipts are untrusted input, so an invalid one returns a status instead of throwing. Payments to a subaddress are
-   * recognized only if the wallet tracks it. This method does not check who paid, or whether the receipt was presented
-   * before. For a receipt in a message, use `acceptReceipt`.
+   * recognized only if the wallet tracks it. Anyone who has a copy of a receipt can present it again, so pass `from` to
+   * check who paid, and credit each `publicKey` only once.
    *
    * @param receipt The `bytes` or the `text` of a receipt from `payment.receipts`.
+   * @param options The address that must have sent the payment. Without the options, any sender is accepted.
    * @returns The receipt's state: `received`, `pending`, `expired` or `invalid`. Only `received` has an amount.
+   * @throws `InvalidPayment` if the options are not exactly `{ from }` with a valid address, or if a view-only wallet would
+   * have to check the sender.
    * @throws Any error from `sync`.
-   * @example
-   * ```ts
-   * import type { OpenWallet } from "@mobilecoin-ts/client";
-   *
-   * declare const wallet: OpenWallet;
-   * declare const receiptBytes: Uint8Array;
-   *
-   * const status = await wallet.verifyReceipt(receiptBytes);
-   * if (status.state === "received") console.log("The payment has arrived");
-   * ```
-   */
-  verifyReceipt(receipt: Uint8Array | string): Promise<ReceiptStatus> {
-    return verifyReceipt(
-      { ...this.#core.context, sync: () => this.#core.reload().then(this.#core.context.sync) },
-      receipt,
-    );
-  }
-
-  /**
-   * Syncs only if the store never has, and checks that a message's receipt is for a payment from its author. It records
-   * the message, so that no other can announce the same payment.
-   *
-   * Returns the status as of the last sync. Call it again with the same message
-   * for an update. An invalid receipt returns a status instead of throwing.
-   *
-   * @param message The receipt, its author's address and the message's id.
-   * @returns The receipt's status. Only the state `received` is new money.
-   * @throws `InvalidPayment` if `from` or `messageId` is invalid, or the wallet is view-only.
-   * @throws Any error from the store or `sync`.
    * @example
    * ```ts
    * import { formatAmount, type OpenWallet } from "@mobilecoin-ts/client";
@@ -424,42 +389,21 @@ export abstract class AccountMethods {
    * declare const recipient: string; // An address's printable code.
    * declare const receiptBytes: Uint8Array;
    *
-   * const status = await wallet.acceptReceipt({ receipt: receiptBytes, from: recipient, messageId: "message-42" });
-   * if (status.state === "received") console.log(formatAmount(status.amount));
+   * const status = await wallet.verifyReceipt(receiptBytes, { from: recipient });
+   * if (status.state === "received") console.log(formatAmount(status), "has arrived");
    * ```
    */
-  acceptReceipt(message: ReceiptMessage): Promise<ReceiptMessageStatus> {
-    return this.#inbox.accept(message);
+  verifyReceipt(receipt: Uint8Array | string, options?: ReceiptOptions): Promise<ReceiptStatus> {
+    return verifyReceipt({ ...this.#core.context, sync: () => this.#syncUnlessCurrent() }, receipt, options);
   }
 
-  /**
-   * Returns the terms of a request between the user and a contact, and whether it was paid in full as of the last sync.
-   *
-   * For a contact's request, it also returns an idempotency key that is the same on all of the account's devices. An
-   * invalid request returns a status instead of throwing.
-   *
-   * @param message The request's code or URI, and the contact's address as either `from` or `to`.
-   * @returns The request's state, amount and note, and the total that has been paid.
-   * @throws `InvalidPayment` if the contact's address is invalid, or a view-only wallet would have to verify a sender.
-   * @throws Any error from the store.
-   * @example
-   * ```ts
-   * import type { OpenWallet } from "@mobilecoin-ts/client";
-   *
-   * declare const wallet: OpenWallet;
-   * declare const recipient: string; // An address's printable code.
-   *
-   * const { code } = wallet.paymentRequest({ amount: "3.5 MOB" });
-   * console.log((await wallet.checkRequest({ request: code, to: recipient })).state);
-   * ```
-   */
-  checkRequest(message: RequestMessage): Promise<RequestMessageStatus> {
-    return this.#requests.check(message);
-  }
-
-  /** @internal See `RequestChecker.countOutputs`. */
-  countRequestOutputs(): Promise<ReadonlyMap<bigint, number>> {
-    return this.#requests.countOutputs();
+  /** Syncs unless an event stream has done so. A sync in reaction to a receipt would show Fog who was paid. */
+  async #syncUnlessCurrent(): Promise<void> {
+    // If the stream's sync has failed, `syncedCount` is undefined, and the sync below reports the error.
+    const hasStream = await this.#core.background.confirmCurrent().catch(() => true);
+    if (hasStream && this.#core.syncedCount !== undefined) return;
+    await this.#core.reload();
+    await this.#core.context.sync();
   }
 
   /**
@@ -469,7 +413,7 @@ export abstract class AccountMethods {
    * @param exceptKey The idempotency key of a payment that does not count as pending.
    */
   readRequestTotal(request: string, exceptKey?: string): Promise<RequestTotal | undefined> {
-    return this.#requests.readTotal(request, exceptKey);
+    return this.#requests.read(request, exceptKey);
   }
 
   /**

@@ -44,12 +44,12 @@ const CHECKED: Readonly<Record<string, readonly unknown[]>> = {
 
 /** The methods that move no funds, or whose arguments are only a file or come only from this repository's packages. */
 const UNCHECKED = `
-  acceptKeyImages acceptReceipt acceptSigned addressAt answerSignerRequest applyBlock balance cancelKey catchUp
-  checkRequest close countDiscards countRequestOutputs events findNextStep findPayment findPossibleRepeats findReplacement findUnfundedLock
-  fulfillSignerRequest hasSyncedLock history keyImageRequest listCancellations listChangedPayments lookAt maxSpendable
+  acceptKeyImages acceptSigned addressAt applyBlock balance cancelKey catchUp
+  close countDiscards events findNextStep findPayment findPossibleRepeats findReplacement findUnfundedLock
+  fulfillSignerRequest hasSyncedLock history keyImageRequest listCancellations listChangedPayments maxSpendable
   minimumFee moveOutputs onPayment owned payment paymentRequest payments proveReserve readKey readRequestTotal
   readSavedCall readSignerRequest readStop readSyncedKey receivedOutputs reconcile recover resume save searchSubaddresses
-  stop store sync trackSubaddresses transaction verifyReceipt viewKeysFile warmUp watch
+  stop sync trackSubaddresses transaction verifyReceipt viewKeysFile warmUp watch
   computeMaxSpendable fetchConditions gifts.findSynced gifts.inspect gifts.list gifts.listSynced gifts.paymentId
   swaps.inspect swaps.list swaps.paymentId swaps.reserveSynced`;
 
@@ -127,6 +127,26 @@ describe.each([
     await expectRefusal(call(wallet, "pay", { ...order, idempotencyKey: "1" }), /in the options/);
     expect(reads).not.toHaveBeenCalled();
     expect((await wallet.payments()).payments).toEqual([]);
+  });
+
+  test("checks a receipt's sender, and rejects options that would skip that check", async () => {
+    const customer = AccountKey.random();
+    ledger.fund(customer.defaultSubaddress, [3n * MOB]);
+    await using payer = await openWallet({ account: customer, network: ledger });
+    await using wallet = await open();
+    const payment = await payer.pay({ to: keys.defaultSubaddress, amount: MOB });
+    await payment.confirmed();
+    const { text } = (await payment.receipts())[0]!;
+    const from = payer.address;
+    for (const options of [{ from }, { from: String(from) }, undefined])
+      expect(await wallet.verifyReceipt(text, options)).toMatchObject({ state: "received", value: MOB });
+    expect(await wallet.verifyReceipt(text, { from: shop })).toEqual({ state: "invalid", why: "sender" });
+
+    const misplaced = [null, from, String(from), [from], { sender: from }, { from, messageId: "1" }];
+    for (const options of [...misplaced, {}, { from: undefined }, { from: null }, { from: "" }, { from: 0n }])
+      await expect(call(wallet, "verifyReceipt", text, options)).rejects.toMatchObject({
+        code: "InvalidPayment",
+      });
   });
 
   test("pays a database row once, with one warning about its other columns", async () => {

@@ -77,7 +77,7 @@ export interface OpenWalletOptions {
   /**
    * Where the wallet holds its spent outputs. With `"full"`, the default, they are in memory. With `"paged"`, they are
    * read from the store when needed, so that a long history does not make the wallet slower or larger. In that mode, use
-   * `snapshot.unspent` and `wallet.history` instead of `snapshot.outputs` and `snapshot.activity`. Any store can be
+   * `snapshot.unspent` and `wallet.history` instead of `snapshot.outputs` and `snapshot.paidRequests`. Any store can be
    * opened in either mode.
    */
   readonly history?: "full" | "paged";

@@ -4,7 +4,6 @@ import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { BlockCount, Tx } from "@mobilecoin-ts/transaction";
 import type { AccountSource, SyncOptions } from "../account/account-source.ts";
-import { type ActivityEntry, activityOf } from "../account/activity.ts";
 import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { type Snapshot, takeSnapshot } from "../account/snapshot.ts";
 import type { Subaddresses } from "../account/subaddresses/subaddress-book.ts";
@@ -167,11 +166,6 @@ export class Wallet {
    */
   balancesBySubaddress(): ReadonlyMap<bigint, ReadonlyMap<bigint, bigint>> {
     return this.#source.outputs.balancesBySubaddress();
-  }
-
-  /** Returns received and sent payments, oldest first. A sender is named if `contacts` contains their address. */
-  activity(contacts: ReadonlyMap<string, PublicAddress> = new Map()): readonly ActivityEntry[] {
-    return activityOf(this.#account, this.#source.outputs.outputs, contacts);
   }
 
   /**

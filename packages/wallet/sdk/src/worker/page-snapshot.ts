@@ -1,4 +1,3 @@
-import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { attachToken, NO_BALANCE } from "../account/no-balance.ts";
 import type { Balance, Freshness, Snapshot } from "../account/snapshot.ts";
@@ -108,15 +107,6 @@ export class PageSnapshot {
    */
   balancesBySubaddress(): Promise<ReturnType<Snapshot["balancesBySubaddress"]>> {
     return this.#remote.balancesBySubaddress();
-  }
-
-  /**
-   * Returns the account's history. See `Snapshot.activity`.
-   *
-   * @deprecated Use the wallet's `history` method.
-   */
-  activity(contacts?: ReadonlyMap<string, PublicAddress>): Promise<ReturnType<Snapshot["activity"]>> {
-    return this.#remote.activity(contacts);
   }
 
   /**

@@ -13,10 +13,11 @@ export interface SentSnapshot
     Snapshot,
     "blockCount" | "freshness" | "coverage" | "untrackedSubaddresses" | "revision" | "balances"
   > {
+  /** Identifies a snapshot among the objects that a page receives. */
+  readonly isSnapshot: true;
   readonly outputs: () => readonly PageTxOut[];
   readonly unspent: () => readonly PageTxOut[];
   readonly balancesBySubaddress: Snapshot["balancesBySubaddress"];
-  readonly activity: Snapshot["activity"];
   readonly paidRequests: Snapshot["paidRequests"];
   readonly at: (blockCount: bigint) => SentSnapshot;
 }

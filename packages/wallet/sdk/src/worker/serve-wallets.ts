@@ -178,10 +178,10 @@ function sentSnapshot(snapshot: Snapshot): SentSnapshot {
   const { blockCount, freshness, coverage, untrackedSubaddresses, revision, balances } = snapshot;
   return {
     ...{ blockCount, freshness, coverage, untrackedSubaddresses, revision, balances },
+    isSnapshot: true,
     outputs: () => snapshot.outputs.map(omitBlinding),
     unspent: () => snapshot.unspent.map(omitBlinding),
     balancesBySubaddress: () => snapshot.balancesBySubaddress(),
-    activity: (contacts) => snapshot.activity(contacts),
     paidRequests: () => snapshot.paidRequests(),
     at: (count) => sentSnapshot(snapshot.at(count)),
   };

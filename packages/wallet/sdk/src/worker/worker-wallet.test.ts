@@ -78,10 +78,10 @@ test("a page uses a worker wallet like a local one", async () => {
   expect([snapshot.blockCount, snapshot.balance().total]).toEqual([3n, 5n * MOB - (payment.fee ?? 0n)]);
   expect((await snapshot.at(2n)).balance().total).toBe(6n * MOB);
   const contacts = new Map([["Bob", bob.defaultSubaddress]]);
-  expect((await snapshot.activity(contacts)).at(-1)).toMatchObject({
+  expect((await wallet.history({ contacts })).entries[0]).toMatchObject({
     kind: "sent",
-    amount: MOB,
-    counterparty: { contact: "Bob" },
+    amount: { value: MOB },
+    counterparties: [{ contact: "Bob" }],
   });
   expect((await wallet.history({ contacts, limit: 1 })).entries).toMatchObject([
     { paymentId: "order-42", counterparties: [{ contact: "Bob" }] },

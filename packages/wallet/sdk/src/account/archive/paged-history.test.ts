@@ -64,7 +64,7 @@ describe.each(["a ledger", "Fog"])("a paged wallet over %s", (over) => {
     const { snapshot } = wallet;
     expect(snapshot.unspent.map(({ amount }) => amount.value)).toEqual([10n * MOB]);
     expect(snapshot.at(3n).balancesBySubaddress().get(0n)?.get(0n)?.total).toBe(10n * MOB);
-    for (const read of [() => snapshot.outputs, () => snapshot.activity(), () => snapshot.at(2n)]) {
+    for (const read of [() => snapshot.outputs, () => snapshot.paidRequests(), () => snapshot.at(2n)]) {
       expect(read).toThrow(expect.objectContaining({ code: "HistoryPaged" }));
     }
     const watched: unknown[] = [];

@@ -107,6 +107,6 @@ export function isDestinationMemo(memoPayload: Uint8Array): boolean {
 }
 
 /** Returns whether an output funds one of the account's gifts. Such outputs are sent to the gift code subaddress. */
-export function isGift({ subaddressIndex }: WalletTxOut): boolean {
+export function isGift({ subaddressIndex }: UnverifiedTxOut): boolean {
   return subaddressIndex === GIFT_CODE_SUBADDRESS;
 }

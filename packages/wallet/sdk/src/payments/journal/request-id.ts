@@ -1,7 +1,7 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { decryptMemo } from "@mobilecoin-ts/transaction";
-import { paymentRequestIdOf } from "../../account/activity.ts";
+import { paymentRequestIdOf } from "../../account/memo-reader.ts";
 import { readMemo } from "../../account/outputs/wallet-tx-out.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import { openOutput } from "../model/outputs.ts";

@@ -75,7 +75,8 @@ test("recovery finds what a ledger scan finds, and the funds can be spent after 
   for (const index of [0n, 190n, 99n, CHANGE_SUBADDRESS, 5000n]) payWithoutHint(index, MOB);
   network.fund(account.defaultSubaddress, [MOB]);
   network.append([], [(await byLedger()).outputs[0]!.keyImage]);
-  const expected = await byLedger();
+  await using scanning = await openWallet({ account, network });
+  await scanning.sync();
   {
     await using wallet = await open();
     expect((await wallet.sync()).balance().total).toBe(MOB);
@@ -83,7 +84,7 @@ test("recovery finds what a ledger scan finds, and the funds can be spent after 
     expect(snapshot.coverage).toEqual({ kind: "recovered", firstBlock: 0n, blockCount: 8n });
     expect(snapshot.at(3n).coverage).toMatchObject({ blockCount: 3n });
     expect(snapshot.balance()).toEqual({ total: 4n * MOB, spendable: 4n * MOB, unverified: 0n });
-    expect(snapshot.activity()).toEqual(expected.activity());
+    expect(await wallet.history()).toEqual(await scanning.history());
   }
   await using wallet = await open();
   expect(wallet.snapshot.coverage.kind).toBe("recovered");

@@ -71,11 +71,10 @@ test("counts a payment that leaves no change", async () => {
   expect(paid).toEqual([{ value: payment.amount, tokenId: 0n }]);
 });
 
-test("counts batches and change on other subaddresses, which checkRequest omits", async () => {
+test("counts batches and change on other subaddresses", async () => {
   await pay([part(1n), part(4n, { to: other })]);
   await pay(part(2n), { changeTo: 1n });
   expect(await payer.readRequestTotal(request)).toMatchObject({ paid: [mob(3n)], remaining: mob(0n) });
-  expect(await payer.checkRequest({ request, from: shop.address })).toMatchObject({ paid: mob(0n) });
   await pay([part(4n, { to: other }), part(1n)]);
   expect(await payer.readRequestTotal(request)).toMatchObject({ paid: [mob(4n)], hasUnknownShare: false });
   expect(await (await restore()).readRequestTotal(request)).toMatchObject({

@@ -4,11 +4,11 @@ import {
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
 } from "@mobilecoin-ts/account";
-import { hasSenderMemo } from "../account/activity.ts";
+import { hasSenderMemo } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
-import { isOwnAddress } from "../payments/contacts.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import { isOwnAddress } from "./contacts.ts";
 
 /**
  * Returns whether an output is income from another account that owns the address `sender`.

@@ -13,7 +13,7 @@ import {
   validateSenderMemo,
 } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
-import { readMemo, type UnverifiedTxOut, type WalletTxOut } from "./outputs/wallet-tx-out.ts";
+import { isGift, readMemo, type UnverifiedTxOut } from "./outputs/wallet-tx-out.ts";
 
 /** The other party of a payment, according to its memo. */
 export interface Counterparty {
@@ -26,8 +26,8 @@ export interface Counterparty {
   readonly contact: string | undefined;
 }
 
-/** An entry in an account's transaction history. */
-export type ActivityEntry = {
+/** An inflow or an outflow that the memos in one block describe. */
+type MemoEntry = {
   /** The index of the block that contains the transaction. */
   readonly blockIndex: BlockIndex;
   /** The block's timestamp in Unix seconds, if known. */
@@ -86,33 +86,9 @@ interface Turnover {
   readonly spent: UnverifiedTxOut[];
 }
 
-/**
- * Reconstructs an account's history from the ledger alone. A wallet restored from its recovery phrase therefore reports
- * the same history. If you have an `OpenWallet`, use its `history` method instead.
- *
- * Received payments come from outputs, and sent payments come from the memos on change outputs. Other wallets may write
- * no memos, so any unexplained outflow is reported as one payment per block to an unknown recipient. At every block,
- * the balance equals the amounts received minus the amounts sent and the fees.
- *
- * @param unverified The outputs whose spent status is unknown, oldest first. After the first such output, outflows are
- * reported from memos alone.
- */
-export function activityOf(
-  account: AccountKeys,
-  outputs: readonly WalletTxOut[],
-  contacts: ReadonlyMap<string, PublicAddress>,
-  unverified: readonly UnverifiedTxOut[] = [],
-): readonly ActivityEntry[] {
-  const reader = new MemoReader(account, contacts, unverified);
-  const openGifts = new Set<UnverifiedTxOut>();
-  return turnoversOf(outputs, unverified).flatMap((turnover) =>
-    reader.read(turnover, openGifts).map(({ entry }) => entry),
-  );
-}
-
-/** An activity entry with the outputs that it was read from. */
+/** An entry with the outputs that it was read from. */
 export interface MemoReading {
-  readonly entry: ActivityEntry;
+  readonly entry: MemoEntry;
   /** The received output, the change with the memo, or the claimed gift. Undefined for an unexplained remainder. */
   readonly source: UnverifiedTxOut | undefined;
   /** The account's outputs that the transaction is known to have created. */
@@ -131,7 +107,11 @@ interface Claim {
   readonly explains: bigint;
 }
 
-/** Interprets an account's outputs and their memos. Both `activityOf` and the wallet's history use it. */
+/**
+ * Interprets an account's outputs and their memos. Received payments come from outputs, and sent payments come from the
+ * memos on change outputs. Other wallets may write no memos, so an unexplained outflow is one payment to an unknown
+ * recipient.
+ */
 export class MemoReader {
   readonly #account: AccountKeys;
   readonly #contacts: ReadonlyMap<string, PublicAddress>;
@@ -168,13 +148,12 @@ export class MemoReader {
   /**
    * Returns the entries that explain a block's inflows and outflows of one token.
    *
-   * @param openGifts The gifts that were funded earlier and have not been claimed or cancelled. The call updates it.
    * @param trustsAllMemos Whether every change memo is accepted, even if a sender could have forged it.
    */
-  read(turnover: Turnover, openGifts: Set<UnverifiedTxOut>, trustsAllMemos = false): readonly MemoReading[] {
+  read(turnover: Turnover, trustsAllMemos = false): readonly MemoReading[] {
     const claims = this.#listClaims(turnover);
-    const trusted = trustsAllMemos ? claims : this.#selectGenuine(claims, turnover, openGifts);
-    return this.#explain(turnover, openGifts, new Set(trusted.map(({ output }) => output)));
+    const trusted = trustsAllMemos ? claims : this.#selectGenuine(claims, turnover);
+    return this.#explain(turnover, new Set(trusted.map(({ output }) => output)));
   }
 
   #listClaims({ received }: Turnover): readonly Claim[] {
@@ -191,17 +170,13 @@ export class MemoReader {
    * claims must account exactly for the inputs that nothing else explains. If the wallet lacks key images, that sum is
    * unknown, and only change that returns to a spending subaddress is accepted.
    */
-  #selectGenuine(
-    claims: readonly Claim[],
-    turnover: Turnover,
-    openGifts: ReadonlySet<UnverifiedTxOut>,
-  ): readonly Claim[] {
+  #selectGenuine(claims: readonly Claim[], turnover: Turnover): readonly Claim[] {
     if (claims.length === 0) return claims;
     if (this.mayHaveSpentMore(turnover.blockIndex, turnover.tokenId)) {
       const spentFrom = new Set(turnover.spent.map(({ subaddressIndex }) => subaddressIndex));
       return claims.filter(({ output }) => spentFrom.has(output.subaddressIndex));
     }
-    const readings = this.#explain(turnover, new Set(openGifts), new Set());
+    const readings = this.#explain(turnover, new Set());
     const remainder = readings.find(({ source }) => source === undefined)?.entry;
     const [match = [], ...others] =
       remainder?.kind === "sent" ? findExactMatches(claims, remainder.amount) : [];
@@ -212,12 +187,12 @@ export class MemoReader {
   /** @param trusted The outputs on ordinary subaddresses that are accepted as change. */
   #explain(
     { received, spent, ...common }: Turnover,
-    openGifts: Set<UnverifiedTxOut>,
     trusted: ReadonlySet<UnverifiedTxOut>,
   ): readonly MemoReading[] {
     const mayHaveSpentMore = this.mayHaveSpentMore(common.blockIndex, common.tokenId);
+    const openGifts = new Set(spent.filter(isGift));
     const readings: MemoReading[] = [];
-    const add = (entry: ActivityEntry, source?: UnverifiedTxOut, created = source ? [source] : []) =>
+    const add = (entry: MemoEntry, source?: UnverifiedTxOut, created = source ? [source] : []) =>
       readings.push({ entry, source, created });
     let unexplained = spent.reduce((sum, { amount }) => sum + amount.value, 0n);
     // The value of the inputs that no memo has accounted for yet.
@@ -228,7 +203,7 @@ export class MemoReader {
       if (!isChange(output) && !trusted.has(output)) {
         if (isDecoy(output)) continue;
         const counterparty = this.#readSender(output);
-        const entry: ActivityEntry = {
+        const entry: MemoEntry = {
           kind: "received",
           ...common,
           amount: amount.value,
@@ -255,13 +230,13 @@ export class MemoReader {
         unmatched = unmatched.filter((other) => other !== ownPayee);
         unexplained -= sent.fee;
         const feeOnly = { amount: 0n, fee: sent.fee, recipients: 0, counterparty: undefined };
-        const entry: ActivityEntry = { kind: "sent", ...common, ...feeOnly };
+        const entry: MemoEntry = { kind: "sent", ...common, ...feeOnly };
         readings.push({ entry, source: output, created: [ownPayee, output], ownPayee });
         continue;
       }
       unexplained -= outlay;
       const gift = updateGifts(openGifts, output.memo, received);
-      const entry: ActivityEntry = {
+      const entry: MemoEntry = {
         kind: "sent",
         ...common,
         ...sent,
@@ -374,35 +349,6 @@ function updateGifts(
   return { event: "cancelled", output: gift };
 }
 
-/** Groups inflows and outflows by block and token, oldest first. */
-function turnoversOf(
-  outputs: readonly WalletTxOut[],
-  unverified: readonly UnverifiedTxOut[],
-): readonly Turnover[] {
-  const turnovers = new Map<string, Turnover>();
-  const turnoverOf = (blockIndex: BlockIndex, tokenId: bigint, time: bigint | undefined): Turnover => {
-    const key = `${blockIndex} ${tokenId}`;
-    const turnover = turnovers.get(key) ?? {
-      blockIndex,
-      time,
-      tokenId,
-      received: [],
-      spent: [],
-    };
-    turnovers.set(key, turnover);
-    return turnover;
-  };
-  for (const output of outputs) {
-    const { tokenId } = output.amount;
-    turnoverOf(output.blockIndex, tokenId, output.receivedAt).received.push(output);
-    if (output.spentIn !== undefined) turnoverOf(output.spentIn, tokenId, output.spentAt).spent.push(output);
-  }
-  for (const output of unverified) {
-    turnoverOf(output.blockIndex, output.amount.tokenId, output.receivedAt).received.push(output);
-  }
-  return [...turnovers.values()].sort((a, b) => Number(a.blockIndex - b.blockIndex));
-}
-
 /**
  * Returns the destination memo on a change output that went back to the paying subaddress. Anyone who knows the address
  * can forge such a memo. Trust it only if the outputs that the account spent in the same block account for it.
@@ -429,7 +375,7 @@ function isDecoy(output: UnverifiedTxOut): boolean {
 }
 
 /** Returns whether an output is on a reserved subaddress that only the account itself pays to. */
-function isChange({ subaddressIndex, memo }: UnverifiedTxOut): boolean {
+export function isChange({ subaddressIndex, memo }: UnverifiedTxOut): boolean {
   // A claimed gift arrives at the change subaddress, but it is income from another account.
   if (memo?.kind === "giftCodeSender") return false;
   return subaddressIndex === CHANGE_SUBADDRESS || subaddressIndex === GIFT_CODE_SUBADDRESS;

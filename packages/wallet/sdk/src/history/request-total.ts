@@ -1,7 +1,6 @@
 /**
  * Adds up an account's payments to a request. Request ids are unique only for one payee, so a payment counts only if both
- * match. `readSent` needs only the ledger, and is all that `checkRequest` counts, because every device must agree on its
- * result. The total adds the payments that need the history or the journal to be recognized.
+ * match. The ledger alone identifies an ordinary payment. A batch also needs the history, and a pending payment the journal.
  */
 import {
   addressesEqual,
@@ -12,14 +11,14 @@ import {
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
-import { MemoReader, readChangeMemo, statedPayment } from "../account/activity.ts";
+import { MemoReader, readChangeMemo, statedPayment } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
-import { readBlockEntries } from "../history/block-entries.ts";
-import { includesKey, sumFlows } from "../history/block-flows.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { readRequestId } from "../payments/journal/request-id.ts";
 import { findOutcome } from "../payments/journal/state.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
+import { readBlockEntries } from "./block-entries.ts";
+import { includesKey, sumFlows } from "./block-flows.ts";
 
 /** @internal The account's payments to a request, without their fees. */
 export interface RequestTotal {
@@ -68,7 +67,7 @@ export async function sumRequestPayments(
 }
 
 /** Returns the amount paid if an output is the change of a payment to `payee` alone, and otherwise 0. */
-export function readSent({ subaddressIndex, memo }: UnverifiedTxOut, payee: PublicAddress): bigint {
+function readSent({ subaddressIndex, memo }: UnverifiedTxOut, payee: PublicAddress): bigint {
   const stated = subaddressIndex === CHANGE_SUBADDRESS ? statedPayment(memo) : undefined;
   if (stated?.recipients !== 1 || stated.recipientHash === undefined) return 0n;
   return equalBytes(stated.recipientHash, shortAddressHash(payee)) ? stated.amount : 0n;

@@ -7,7 +7,7 @@ import {
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type AccountEvent, accountEvents, boast, effectOf } from "../testing/account-events.ts";
-import { type ActivityEntry, activityOf } from "./activity.ts";
+import { MemoReader } from "./memo-reader.ts";
 import type { WalletTxOut } from "./outputs/wallet-tx-out.ts";
 import { WalletState } from "./state/wallet-state.ts";
 
@@ -34,14 +34,28 @@ function apply(state: WalletState, events: readonly AccountEvent[]): void {
   });
 }
 
+/** Reads each token's inflows and outflows in each block. */
+function readEntries({ outputs, blockCount }: WalletState) {
+  const reader = new MemoReader(account, new Map([["shop", stranger]]), []);
+  const byToken = [...Map.groupBy(outputs, ({ amount }) => amount.tokenId)];
+  return Array.from({ length: Number(blockCount) }, (_, index) => BigInt(index)).flatMap((blockIndex) =>
+    byToken.flatMap(([tokenId, ofToken]) => {
+      const received = ofToken.filter((output) => output.blockIndex === blockIndex);
+      const spent = ofToken.filter(({ spentIn }) => spentIn === blockIndex);
+      const turnover = { blockIndex, time: 100n + blockIndex, tokenId, received, spent };
+      return reader.read(turnover).map(({ entry }) => entry);
+    }),
+  );
+}
+
 const historyOf = (blocks: readonly (readonly AccountEvent[])[]) => {
   const state = new WalletState(account, [400n]);
   for (const events of blocks) apply(state, events);
-  return activityOf(account, state.outputs, new Map([["shop", stranger]]));
+  return readEntries(state);
 };
 
 /** Returns the balance of a token according to the entries up to a block. */
-function sum(entries: readonly ActivityEntry[], tokenId: bigint, blockIndex: bigint): bigint {
+function sum(entries: ReturnType<typeof readEntries>, tokenId: bigint, blockIndex: bigint): bigint {
   return entries
     .filter((entry) => entry.tokenId === tokenId && entry.blockIndex <= blockIndex)
     .reduce(
@@ -52,7 +66,7 @@ function sum(entries: readonly ActivityEntry[], tokenId: bigint, blockIndex: big
 
 const event = accountEvents([0n, 7n, 400n]);
 
-describe("activity", () => {
+describe("MemoReader", () => {
   test("adds up to the balance at every block, for any sequence of events", () => {
     const blocks = fc.array(fc.array(event, { maxLength: 4 }), { maxLength: 8 });
     fc.assert(
@@ -62,16 +76,13 @@ describe("activity", () => {
           apply(state, events);
           return state.balances();
         });
-        const entries = activityOf(account, state.outputs, new Map());
+        const entries = readEntries(state);
         for (const [block, balance] of balances.entries()) {
           for (const tokenId of [0n, 1n, 2n, 3n]) {
             expect(sum(entries, tokenId, BigInt(block))).toBe(balance.get(tokenId) ?? 0n);
           }
         }
         for (const entry of entries) expect(entry.amount).toBeGreaterThanOrEqual(0n);
-        expect(entries.map(({ blockIndex }) => blockIndex)).toEqual(
-          entries.map(({ blockIndex }) => blockIndex).sort((a, b) => Number(a - b)),
-        );
       }),
       { numRuns: 60 },
     );
@@ -145,7 +156,7 @@ describe("activity", () => {
       keyImages: gift.map(({ keyImage }) => keyImage),
       signedAt: undefined,
     });
-    expect(activityOf(account, state.outputs, new Map()).slice(2)).toMatchObject([
+    expect(readEntries(state).slice(2)).toMatchObject([
       { kind: "sent", amount: 20n, gift: { event: "claimed" } },
       { kind: "received", amount: 5n },
     ]);
@@ -160,6 +171,6 @@ describe("activity", () => {
       keyImages: [],
       signedAt: undefined,
     });
-    expect(activityOf(account, state.outputs, new Map())).toMatchObject([{ kind: "received", amount: 5n }]);
+    expect(readEntries(state)).toMatchObject([{ kind: "received", amount: 5n }]);
   });
 });
