@@ -60,8 +60,6 @@ export const PEER_RETRY_POLICY: RetryPolicy = {
   maxAgeMs: 30_000,
 };
 
-const timeoutError = (message: string): Error => new DOMException(message, "TimeoutError");
-
 export interface RetryOptions {
   readonly signal?: AbortSignal;
   /** Returns whether an error should be retried. By default, all errors are. */
@@ -73,31 +71,23 @@ export interface RetryOptions {
   /** Returns a uniform value in [0, 1) for jitter. It need not be cryptographically secure. */
   readonly random?: () => number;
   readonly sleep?: Sleep;
-  /** Creates the error for an operation that is too old to start. Defaults to a `TimeoutError`. */
-  readonly tooOld?: (message: string) => Error;
 }
 
 /**
  * Calls `work` until it succeeds, throws a non-retryable error or exhausts the policy. On failure, rethrows the last
  * error unchanged.
- * @throws The error from `tooOld` if the operation is too old to start, or the abort reason if the signal aborts.
+ * @throws A `TimeoutError` if the operation is too old to start, or the abort reason if the signal aborts.
  */
 export async function retry<T>(
   work: (attempt: number) => Promise<T>,
   policy: RetryPolicy,
   options: RetryOptions = {},
 ): Promise<T> {
-  const {
-    signal,
-    now = createSteadyClock().now,
-    random = Math.random,
-    sleep = platformSleep,
-    tooOld = timeoutError,
-  } = options;
+  const { signal, now = createSteadyClock().now, random = Math.random, sleep = platformSleep } = options;
   const since = options.since ?? now();
   const isOld = () => policy.maxAgeMs !== undefined && now() - since > policy.maxAgeMs;
   if (isOld()) {
-    throw tooOld(`not started: older than ${policy.maxAgeMs} ms`);
+    throw new DOMException(`not started: older than ${policy.maxAgeMs} ms`, "TimeoutError");
   }
   const delays = policy.delays()[Symbol.iterator]();
   for (let attempt = 1; ; attempt++) {

@@ -20,9 +20,7 @@ export type ServiceErrorCode =
   /** The shared secret for access tokens is invalid. */
   | "TokenSecret"
   /** The admin token is invalid, or a server needs one and has none. */
-  | "AdminToken"
-  /** An operation was still failing after its last retry. `cause` is the last failure. */
-  | "RetriesExhausted";
+  | "AdminToken";
 
 /** An error from the service layer. The message states the problem and the fix, and never contains a secret. */
 export class ServiceError extends CodedError<ServiceErrorCode> {

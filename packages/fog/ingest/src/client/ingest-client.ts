@@ -1,6 +1,6 @@
 import { type CallOptions, type Client, Code, ConnectError, createClient } from "@connectrpc/connect";
-import { fixedDelays } from "@mobilecoin-ts/runtime";
-import { type GrpcTransport, retry } from "@mobilecoin-ts/service/client";
+import { fixedDelays, retry } from "@mobilecoin-ts/runtime";
+import type { GrpcTransport } from "@mobilecoin-ts/service/client";
 import { adminTransport } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";

@@ -1,8 +1,8 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { isOutstanding } from "@mobilecoin-ts/recovery/internal";
-import { reasonOf } from "@mobilecoin-ts/runtime";
-import { fixedDelays, type Logger, type OpMetrics, retry } from "@mobilecoin-ts/service";
+import { reasonOf, retry } from "@mobilecoin-ts/runtime";
+import { fixedDelays, type Logger, type OpMetrics } from "@mobilecoin-ts/service";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import type { IngestClient } from "../client/ingest-client.ts";
 

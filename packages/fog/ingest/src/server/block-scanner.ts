@@ -11,7 +11,8 @@ import {
   type ScanPosition,
 } from "@mobilecoin-ts/recovery";
 import type { ChainMark } from "@mobilecoin-ts/recovery/internal";
-import { type Logger, linearDelays, retry, type Sleep } from "@mobilecoin-ts/service";
+import { retry } from "@mobilecoin-ts/runtime";
+import { type Logger, linearDelays, type Sleep } from "@mobilecoin-ts/service";
 import { IngestError } from "../error.ts";
 import { type BlockToScan, readBatch } from "./block-batch.ts";
 import type { ChainCheck } from "./chain-check.ts";

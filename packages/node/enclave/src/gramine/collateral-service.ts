@@ -1,4 +1,5 @@
 import { request } from "node:https";
+import { retryAfterOf } from "@mobilecoin-ts/runtime";
 import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { getActiveProxy } from "@mobilecoin-ts/service/client";
 import { EnclaveError } from "../error.ts";
@@ -103,19 +104,8 @@ function statusError(url: string, { status, headers }: Reply): EnclaveError {
     ? "; the service has no data for this platform, so check that the platform is registered with it"
     : "";
   return new EnclaveError("Collateral", `cannot fetch collateral from ${url}: status ${status}${advice}`, {
-    ...(TEMPORARY.has(status) ? { retryAfterMs: retryAfter(headers) } : {}),
+    ...(TEMPORARY.has(status) ? { retryAfterMs: retryAfterOf(headers) ?? 0 } : {}),
   });
-}
-
-/**
- * Returns the `Retry-After` delay in milliseconds, or 0 if there is none. The header holds seconds or a date (RFC 9110
- * section 10.2.3).
- */
-function retryAfter(headers: Reply["headers"]): number {
-  const value = headers.get("retry-after")?.trim() ?? "";
-  if (/^\d+$/.test(value)) return Number(value) * 1000;
-  const date = Date.parse(value);
-  return Number.isNaN(date) ? 0 : Math.max(date - Date.now(), 0);
 }
 
 function unreachable(url: string, cause: unknown): EnclaveError {

@@ -1,6 +1,6 @@
 import type { Block } from "@mobilecoin-ts/ledger";
-import { abortable, type Clock, reasonOf, withTimeLimit } from "@mobilecoin-ts/runtime";
-import { fibonacciDelays, type Logger, retry } from "@mobilecoin-ts/service";
+import { abortable, type Clock, reasonOf, retry, withTimeLimit } from "@mobilecoin-ts/runtime";
+import { fibonacciDelays, type Logger } from "@mobilecoin-ts/service";
 import type { NetworkStateTracker } from "../network/network-state.ts";
 import type { BlockSource } from "../sources/block-source.ts";
 import { agreedHeaders, findHeaderError } from "./header-agreement.ts";

@@ -1,6 +1,5 @@
 // The entry point for clients. It avoids loading the metrics and logging libraries that servers use.
 
-export { retry } from "../run/retry.ts";
 export { onStopSignal, type SignalSource } from "../run/stop-signals.ts";
 export { getActiveProxy, requireNoProxyBypass } from "./active-proxy.ts";
 export {
