@@ -138,11 +138,9 @@ test.each([
         cells.slice(hasIds ? 0 : 1).join(separator),
       );
       const file = join(mkdtempSync(join(directory, "list-")), "list.csv");
-      writeFileSync(
-        file,
-        lines.join(random.pick(["\n", "\r\n"])),
-        random.pick(["utf8", "latin1", "utf16le"] as const),
-      );
+      const text = lines.join(random.pick(["\n", "\r\n"]));
+      const encoding = random.pick(["utf8", "latin1", "utf16le"] as const);
+      writeFileSync(file, encoding === "utf16le" ? `\uFEFF${text}` : text, encoding);
       return ["payout", file, "--from", account, "--run", `seed-${SEED}`];
     };
     const first = await countOutputs();

@@ -23,6 +23,7 @@ const PINNED: Readonly<Record<string, string>> = {
 
 /** The subpaths that are part of their library's public API. Any other subpath counts as internal. */
 const PUBLIC_SUBPATHS = [
+  /^@exodus\/bytes\/encoding-lite\.js$/,
   /^@hono\/node-server\/utils\/response$/,
   /^@noble\/\w+\/(abstract\/)?[a-z]\w*\.js$/,
   /^@scure\/bip39\/wordlists\//,

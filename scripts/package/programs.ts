@@ -26,7 +26,8 @@ const BUNDLE_DIRECTORY = "programs";
  * loaded or need their own files, such as native binaries, WebAssembly and thread scripts. A library that is imported for its
  * side effects cannot be bundled.
  */
-const BUNDLED_LIBRARY = /^(?:@bufbuild|@connectrpc|@noble|@scure|commander|kysely|smol-toml|zod)(?:\/|$)/;
+const BUNDLED_LIBRARY =
+  /^(?:@bufbuild|@connectrpc|@exodus|@noble|@scure|commander|kysely|smol-toml|zod)(?:\/|$)/;
 
 /**
  * The code that most commands need, which would otherwise be split into many tiny chunks. Each chunk also takes the

@@ -11,12 +11,7 @@ test.each([
   ["UTF-8 with a BOM", Buffer.from(`\uFEFF${PHRASE}\r\n`)],
   ["UTF-16LE", utf16(`\uFEFF${PHRASE}\r\n`)],
   ["UTF-16BE", utf16(`\uFEFF${PHRASE}\r\n`).swap16()],
-  ["UTF-16 without a BOM", utf16(PHRASE)],
 ])("reads a recovery phrase saved as %s", async (_, bytes) => {
   const text = await readTextFile(new Blob([new Uint8Array(bytes)]));
   expect(readPhrase(text)).toEqual({ isValid: true, words: PHRASE.split(" ") });
-});
-
-test("does not throw for a binary file", async () => {
-  expect(await readTextFile(new Blob([Uint8Array.of(0x41, 0xc3)]))).toBe("A\uFFFD");
 });

@@ -1,6 +1,7 @@
 import { Button, Field } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { readTextFile } from "../browser/read-text-file.ts";
+import { explainFileError } from "../errors/explain-file-error.ts";
 import { CodeReader } from "../pay/scan/reader.ts";
 import { ScanSheet } from "../pay/scan/scan-sheet.tsx";
 import { messages } from "./messages.ts";
@@ -19,23 +20,25 @@ export interface AddressFieldProps {
 /** Accepts an address that is typed, pasted, scanned, or dropped as an image or text file. */
 export function AddressField({ value, onInput, optional, hint, error }: AddressFieldProps) {
   const isScanning = useSignal(false);
-  const hasNoQrCode = useSignal(false);
+  const fileError = useSignal<string | undefined>(undefined);
   const setText = (text: string) => {
-    hasNoQrCode.value = false;
+    fileError.value = undefined;
     onInput(text);
   };
   const readFile = async (file: File) => {
     if (!file.type.startsWith("image/")) return setText((await readTextFile(file)).slice(0, MAX_TEXT_LENGTH));
     using reader = new CodeReader();
     const found = await reader.readFile(file).catch(() => undefined);
-    if (found === undefined) hasNoQrCode.value = true;
+    if (found === undefined) fileError.value = messages.errors.noQrCode;
     else setText(found);
   };
   const acceptFile = (event: Event, data: DataTransfer | null) => {
     const [file] = data?.files ?? [];
     if (file === undefined) return;
     event.preventDefault();
-    void readFile(file);
+    readFile(file).catch((cause) => {
+      fileError.value = explainFileError(cause);
+    });
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: users who cannot drag and drop can paste into the field
@@ -50,7 +53,7 @@ export function AddressField({ value, onInput, optional, hint, error }: AddressF
         spellcheck={false}
         autocomplete="off"
         hint={hint}
-        error={hasNoQrCode.value ? messages.errors.noQrCode : error}
+        error={fileError.value ?? error}
         onInput={setText}
         onPaste={(event) => acceptFile(event, event.clipboardData)}
         suffix={

@@ -2,6 +2,7 @@ import { Button, Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { readTextFile } from "../browser/read-text-file.ts";
 import { explainError } from "../errors/explain-error.ts";
+import { explainFileError } from "../errors/explain-file-error.ts";
 import { useTask } from "../errors/use-task.ts";
 import type { PhraseMistake, Vault } from "../vault/vault.ts";
 import { messages } from "./messages.ts";
@@ -31,7 +32,7 @@ export function EnterPhrase({ vault, onPhrase, onBackup, initial }: EnterPhraseP
   const [input] = useState(() => new PhraseInput(vault));
   const { entry, reading, failure } = input.state.value;
   const [isTooLarge, setTooLarge] = useState(false);
-  const { isBusy, run, error: taskError } = useTask();
+  const { isBusy, run, error: taskError } = useTask(explainFileError);
   const error = failure === undefined ? taskError : explainError(failure);
 
   const change = (next: PhraseEntry) => void input.change(next);

@@ -27,5 +27,6 @@ export const messages = defineMessages("errors", {
       "This browser isn’t letting the wallet store data. Allow site data for this page, or use a window that isn’t private.",
     WorkerUnavailable: "The wallet couldn’t start. Reload the page or update your browser.",
   },
+  notTextFile: "This file can’t be read as text. Choose another file, or save it with UTF-8 encoding.",
   unexpectedError: "Something went wrong. Try again.",
 });

@@ -1,6 +1,7 @@
 import { Button, Field, language } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { readTextFile } from "../browser/read-text-file.ts";
+import { explainFileError } from "../errors/explain-file-error.ts";
 import { contactsNamed, type Payee, type Understood, understand } from "../recipients/payee.ts";
 import { listTestRecipients } from "../recipients/test-recipient.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
@@ -29,7 +30,7 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
   const { history } = view.value;
   const [text, setText] = useState(initialText);
   const [isScanning, setScanning] = useState(false);
-  const [problem, setProblem] = useState<keyof typeof messages.problems>();
+  const [problem, setProblem] = useState<string>();
   const [isDragOver, setDragOver] = useState(false);
   const [name, setName] = useState<string>();
   const isSearch = text.trim() !== "";
@@ -38,7 +39,7 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
   const testRecipients = contactsNamed(text, listTestRecipients(network));
 
   const handleInput = (input: Understood) => {
-    setProblem(input.kind === "problem" ? input.problem : undefined);
+    setProblem(input.kind === "problem" ? messages.problems[input.problem] : undefined);
     if (input.kind === "people") setName(text);
     if (input.kind === "gift") onGift(input.code);
     if (input.kind === "offer") onOffer(input.bytes);
@@ -54,7 +55,7 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
     let isCurrent = true;
     understand(text, wallet, []).then(
       (input) => isCurrent && handleInput(input),
-      () => isCurrent && setProblem("unreadable"),
+      () => isCurrent && setProblem(messages.problems.unreadable),
     );
     return () => {
       isCurrent = false;
@@ -66,14 +67,14 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
     if (!file.type.startsWith("image/")) return setText((await readTextFile(file)).slice(0, 100_000));
     using reader = new CodeReader();
     const found = await reader.readFile(file).catch(() => undefined);
-    if (found === undefined) setProblem("noQrCode");
+    if (found === undefined) setProblem(messages.problems.noQrCode);
     else setText(found);
   };
   const handleTransfer = (event: Event, data: DataTransfer | null): void => {
     const [file] = data?.files ?? [];
     if (file === undefined) return;
     event.preventDefault();
-    void readFile(file);
+    readFile(file).catch((cause) => setProblem(explainFileError(cause)));
   };
 
   return (
@@ -100,7 +101,7 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
         value={text}
         onInput={setText}
         placeholder={messages.toPlaceholder}
-        error={problem && messages.problems[problem]}
+        error={problem}
         autocomplete="off"
         spellcheck={false}
         autoFocus={matchMedia("(hover: hover)").matches}

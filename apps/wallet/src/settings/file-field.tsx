@@ -2,6 +2,7 @@ import { Button, Field, number, TextArea } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { readTextFile } from "../browser/read-text-file.ts";
+import { explainFileError } from "../errors/explain-file-error.ts";
 import { messages } from "./messages.ts";
 import "./file-field.css";
 
@@ -24,8 +25,18 @@ export interface FileFieldProps {
 export function FileField({ label, hint, error, choose, accept, value, onInput }: FileFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   const [isOver, setOver] = useState(false);
+  const [fileError, setFileError] = useState<string>();
+  const setText = (text: string) => {
+    setFileError(undefined);
+    onInput(text);
+  };
   const readFile = async (file: File | undefined) => {
-    if (file !== undefined) onInput(await readTextFile(file));
+    if (file === undefined) return;
+    await readTextFile(file).then(setText, (cause) => {
+      // Remove the previous file's text, so that the user cannot mistake it for this file's.
+      onInput("");
+      setFileError(explainFileError(cause));
+    });
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: dropping a file is only an alternative to the button
@@ -58,16 +69,16 @@ export function FileField({ label, hint, error, choose, accept, value, onInput }
         <TextArea
           label={label}
           hint={hint}
-          error={error}
+          error={fileError ?? error}
           rows={3}
           spellcheck={false}
           value={value}
-          onInput={onInput}
+          onInput={setText}
           onPaste={(event) => {
             const text = event.clipboardData?.getData("text") ?? "";
             if (text.length <= MAX_DISPLAYED_LENGTH) return;
             event.preventDefault();
-            onInput(text);
+            setText(text);
           }}
         />
       )}

@@ -24,17 +24,15 @@ function errorOf(bytes: Uint8Array, options?: Parameters<typeof decodeText>[1]):
 describe("decodeText", () => {
   it("decodes every supported encoding", () => {
     const text = fc.array(
-      fc.string({ unit: fc.constantFrom(...'{}[]":,=#ab01 \r\n\t', "é", "ж", "語", "😀") }),
+      fc.string({ unit: fc.constantFrom(...'{}[]":,=#ab01 \r\n\t', "é", "ж", "語", "😀", "\uFFFD") }),
     );
     fc.assert(
       fc.property(text, (words) => {
-        const content = words.join("");
-        // Files are mostly ASCII, which is how UTF-16 is detected without a BOM.
-        const file = `{"name": "${content}"}${" ".repeat(2 * content.length)}`;
-        for (const mark of ["", "\uFEFF"]) {
-          expect(decodeText(utf8(mark + file))).toBe(file);
-          expect(decodeText(utf16(mark + file, true))).toBe(file);
-          expect(decodeText(utf16(mark + file, false))).toBe(file);
+        const file = words.join("");
+        const marked = `\uFEFF${file}`;
+        expect(decodeText(utf8(file))).toBe(file);
+        for (const bytes of [utf8(marked), utf16(marked, true), utf16(marked, false)]) {
+          expect(decodeText(bytes)).toBe(file);
         }
       }),
     );
@@ -54,11 +52,24 @@ describe("decodeText", () => {
     expect(error.place).toEqual({ name: "tokens.json", line: 3, column: 4 });
   });
 
+  it.each([
+    ["little-endian UTF-16 without a BOM", utf16("hunter2", true)],
+    ["big-endian UTF-16 without a BOM", utf16("hunter2", false)],
+    ["accented UTF-16 without a BOM", utf16("hunter2é!", true)],
+    ["UTF-32", utf16("\uFEFF\0h\0u\0n\0t\0e\0r\0", true)],
+    ["Windows-1252 after a UTF-8 BOM", Uint8Array.of(...utf8("\uFEFFhunter2"), 0x80)],
+  ])("rejects %s without quoting it", (_, bytes) => {
+    const error = errorOf(bytes);
+    expect(error.message).toMatch(/save (it|the file) with UTF-8 encoding$/);
+    expect(error.message.replaceAll("\0", "")).not.toContain("hunter");
+    expect(error.cause).toBeUndefined();
+  });
+
   it("rejects data that is not text", () => {
     expect(errorOf(Uint8Array.of(0x61, 0, 0, 0x62)).message).toMatch(/column 2: unexpected NUL byte/);
     expect(errorOf(utf8(`{ "a": "\0" }${" ".repeat(50)}`)).place).toEqual({ line: 1, column: 9 });
     // Truncated in the middle of a character, then an unpaired surrogate.
-    expect(errorOf(utf16("\uFEFFab", true).subarray(0, 5)).message).toMatch(/corrupt or truncated/);
+    expect(errorOf(utf16("\uFEFFab", true).subarray(0, 5)).message).toMatch(/column 2: invalid UTF-16LE/);
     expect(errorOf(utf16("\uFEFFab\ud800c", false)).code).toBe("Malformed");
     expect(errorOf(utf8("aé").subarray(0, 2)).place).toEqual({ line: 1, column: 2 });
   });

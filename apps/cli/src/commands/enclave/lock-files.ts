@@ -1,6 +1,6 @@
-import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { z } from "zod";
 import { CliError } from "../../core/cli-error.ts";
 import { PROGRAM_NAMES, programNamed } from "./programs.ts";
@@ -40,7 +40,7 @@ export const readSgxLock = (file: string): SgxLock =>
 function readLock<Lock>(file: string, schema: z.ZodType<Lock>, command: string): Lock {
   const advice = `create it with: ${command}`;
   try {
-    return schema.parse(JSON.parse(readFileSync(file, "utf8")));
+    return schema.parse(JSON.parse(readTextFile(file)));
   } catch (cause) {
     if (!(cause instanceof z.ZodError))
       throw new CliError(`cannot read the lock file ${file}`, { cause, advice });

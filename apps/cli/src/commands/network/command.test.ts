@@ -86,6 +86,19 @@ it.for([
   expect(existsSync(join(directory, "repeated"))).toBe(false);
 });
 
+it("keeps the governors' signature from a tokens file that was saved as UTF-16", async () => {
+  const governor = bytesToHex(ed25519PublicKey(KEY));
+  const token = `[[tokens]]\ntoken_id = 1\nminimum_fee = 1024\ngovernors = ["${governor}"]\n`;
+  const file = join(directory, "signed", "tokens.json");
+  const signature = { governors_signature: "01".repeat(64) };
+  await configure("signed", describeNode("a", 1), token);
+  const signed = { ...JSON.parse(readFileSync(file, "utf8")), ...signature };
+  writeFileSync(file, `\uFEFF${JSON.stringify(signed)}`, "utf16le");
+
+  await configure("signed", describeNode("a", 1), token);
+  expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject(signature);
+});
+
 it("warns about a misspelled key", async () => {
   const input = join(directory, "misspelled.json");
   writeFileSync(input, (await run("show", "main")).out.replace('"archives"', '"archive"'));

@@ -22,6 +22,7 @@ import {
 } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { decodeText } from "@mobilecoin-ts/documents";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { newOriginBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { reasonOf } from "@mobilecoin-ts/runtime";
@@ -152,7 +153,7 @@ function tokensOf({ tokens }: NetworkDescription): TokensConfig {
 function keepSignature(file: string, tokens: TokensConfig): TokensConfig {
   if (!existsSync(file)) return tokens;
   try {
-    const { governors, governorsSignature } = parseTokensConfig(readFileSync(file, "utf8"));
+    const { governors, governorsSignature } = parseTokensConfig(readTextFile(file));
     const isSame = equalBytes(governorsMapDigest(governors), governorsMapDigest(tokens.governors));
     return isSame ? { ...tokens, governorsSignature } : tokens;
   } catch {

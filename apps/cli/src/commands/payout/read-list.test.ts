@@ -19,6 +19,7 @@ const readOne = (amount: string, options?: ListOptions) =>
 describe("a saved list has the same payments", () => {
   test.each<[string, string | Uint8Array]>([
     ["UTF-8 with a BOM and CRLF", `\uFEFF${CLEAN.replaceAll("\n", "\r\n")}`],
+    ["a repeated BOM", `\uFEFF\uFEFF${CLEAN.replace("id", '"id"')}`],
     ["CR line endings", CLEAN.replaceAll("\n", "\r")],
     ["Windows-1252", Buffer.from(CLEAN, "latin1")],
     ["UTF-16 with tabs", Buffer.from(`\uFEFF${CLEAN.replaceAll(",", "\t")}`, "utf16le")],
@@ -94,6 +95,10 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["no header", `${ann},1`, /no header/],
   ["a recovery phrase, without showing it", "legal,winner,thank,year", /"address" and "amount"$/],
   ["a workbook", Buffer.from("504b0304140000000800ff", "hex"), /not a text file/],
+  ["UTF-16 without a BOM", Buffer.from(CLEAN, "utf16le"), /not a text file/],
+  ["Windows-1252 after a UTF-8 BOM", Buffer.from(`\xef\xbb\xbf\x80\n${CLEAN}`, "latin1"), /not a text file/],
+  ["truncated UTF-16", Buffer.from(`\uFEFF${CLEAN}`, "utf16le").subarray(0, -1), /not a text file/],
+  ["an empty file", "", /no header/],
   ["too many rows", `address,amount\n${"a,1\n".repeat(5001)}`, /more than 5000 rows/],
 ])("rejects %s", (_, content, message) => expect(() => read(content)).toThrow(message));
 
@@ -153,6 +158,27 @@ test.each(["All amounts in euros", "Beträge in Euro", "en dólares", "US$", "in
     expect(() => read(Buffer.from(`${title}\n${CLEAN}`, "latin1"))).toThrow("would be paid in MOB");
   },
 );
+
+describe.each(["utf8", "latin1"] as const)("a %s list without a BOM", (encoding) => {
+  const list = (title: string, note: string) =>
+    Buffer.from(`${title}\naddress;amount;note;name\n${ann};5;${note};René`, encoding);
+  const prose = "payment for the work that was done in the month and the rest of the year ";
+
+  test.each([
+    ["only one accent, in its last byte", "", ""],
+    ["a title that starts like an image", "BMW", ""],
+    ["a title that declares another encoding", "# coding: koi8-r", ""],
+    ["a title that is valid in both encodings", "Ã©", ""],
+    ["its first accent after 300 kB", "", "x".repeat(300_000)],
+  ])("is decoded correctly with %s", (_, title, note) => {
+    expect(read(list(title, note))[0]?.name).toBe("René");
+  });
+
+  test("keeps its currency sign among English prose", () => {
+    const euro = encoding === "utf8" ? "€" : "\x80";
+    expect(() => read(list(`Wages in ${euro}`, prose.repeat(12)))).toThrow(/"€".*would be paid in MOB/);
+  });
+});
 
 test("does not mistake a recipient's name for a currency", () => {
   expect(read(`First name,address,amount\nYuan,${ann},5`)).toHaveLength(1);

@@ -1,8 +1,9 @@
 /** Finds the table in a CSV file, whatever encoding and separator a spreadsheet has saved it with. */
 
-import { DocumentError, decodeText } from "@mobilecoin-ts/documents";
+import { getBOMEncoding, TextDecoder } from "@exodus/bytes/encoding-lite.js";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CsvError, parse } from "csv-parse/sync";
+import { chardet } from "jschardet";
 import { CliError } from "../../core/cli-error.ts";
 import { findUnits, type Unit } from "./find-units.ts";
 import {
@@ -18,6 +19,10 @@ const MAX_ROWS = 5_000;
 const MAX_TITLE_LINES = 50;
 const SEPARATORS = [",", ";", "\t", "|"];
 const LINE_ENDS = ["\r\n", "\n", "\r"];
+/** As many line breaks as a UTF-8 character can have bytes after its first. */
+const PADDING = Buffer.from("\n\n\n");
+/** The encodings of a file without a byte order mark. */
+const ENCODINGS = ["utf-8", "windows-1252"];
 
 export interface Table extends Header {
   readonly separator: string;
@@ -62,17 +67,23 @@ function findRemarks(title: string, { headings, columns }: Header, rows: Table["
   return [...findUnits(title).map((unit) => ({ ...unit, place: "the title" })), ...inHeadings];
 }
 
+/** Returns a list's text. Invalid characters are rejected, because a replaced one could be a currency sign. */
 function decode(bytes: Uint8Array): string {
+  // The whole file is checked against only two encodings, so that valid UTF-8 is never read as anything else. The line
+  // breaks stop the library from treating a title such as "BMW" as an image's signature, or a final "é" as cut-off UTF-8.
+  const sample = Buffer.concat([PADDING, bytes, PADDING]);
+  const { encoding } = chardet.detect(sample, { includeEncodings: ENCODINGS, maxBytes: sample.length });
   try {
-    return decodeText(bytes);
-  } catch (cause) {
-    if (!(cause instanceof DocumentError)) throw cause;
-    // Only names can contain non-ASCII letters, so another legacy encoding cannot change a payment.
-    if (!bytes.includes(0)) return new TextDecoder("windows-1252").decode(bytes);
-    throw new CliError("the file is not a text file, or is damaged", {
-      advice: "save the list from your spreadsheet in CSV format",
-    });
+    // The built-in decoder of some Node.js releases loses the euro sign of Windows-1252.
+    const text = new TextDecoder(getBOMEncoding(bytes) ?? encoding ?? "utf-8", { fatal: true }).decode(bytes);
+    if (!text.includes("\0")) return text;
+  } catch (error) {
+    // The decoder throws a TypeError for an invalid character, which is reported below.
+    if (!(error instanceof TypeError)) throw error;
   }
+  throw new CliError("the file is not a text file in a supported encoding, or is damaged", {
+    advice: "save the list from your spreadsheet in CSV format, with UTF-8 encoding",
+  });
 }
 
 /** Counts the rows that a spreadsheet shows for a title, in which a quoted cell can span several lines. */

@@ -135,6 +135,8 @@ export const start: Pick<
       WorkerUnavailable:
         "Die Wallet konnte nicht gestartet werden. Lade die Seite neu oder aktualisiere deinen Browser.",
     },
+    notTextFile:
+      "Diese Datei lässt sich nicht als Text lesen. Wähle eine andere Datei oder speichere sie mit der Codierung UTF-8.",
     unexpectedError: "Etwas ist schiefgelaufen. Versuche es erneut.",
   },
   "ledger-device": {

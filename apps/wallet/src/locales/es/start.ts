@@ -136,6 +136,8 @@ export const start: Pick<
       WorkerUnavailable:
         "No se pudo iniciar la billetera. Vuelve a cargar la página o actualiza tu navegador.",
     },
+    notTextFile:
+      "Este archivo no se puede leer como texto. Elige otro archivo o guárdalo con codificación UTF-8.",
     unexpectedError: "Algo salió mal. Inténtalo de nuevo.",
   },
   "ledger-device": {

@@ -133,6 +133,8 @@ export const start: Pick<
       WorkerUnavailable:
         "Le portefeuille n’a pas pu démarrer. Actualisez la page ou mettez à jour votre navigateur.",
     },
+    notTextFile:
+      "Ce fichier ne peut pas être lu comme du texte. Choisissez-en un autre ou enregistrez-le avec l’encodage UTF-8.",
     unexpectedError: "Une erreur s’est produite. Réessayez.",
   },
   "ledger-device": {

@@ -130,6 +130,8 @@ export const start: Pick<
         "O navegador não está permitindo que a carteira salve dados. Permita os dados deste site ou use uma janela que não seja anônima.",
       WorkerUnavailable: "Não foi possível iniciar a carteira. Recarregue a página ou atualize o navegador.",
     },
+    notTextFile:
+      "Não foi possível ler este arquivo como texto. Escolha outro arquivo ou salve-o com a codificação UTF-8.",
     unexpectedError: "Algo deu errado. Tente de novo.",
   },
   "ledger-device": {

@@ -2,7 +2,8 @@
  * Reads libpq's password file (PostgreSQL manual, "The Password File"). The `pgpass` package supports neither the
  * `passfile` parameter nor Unix sockets.
  */
-import { readFile, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { defaultSocketDirectory, type Host, type Settings } from "./settings.ts";
 
@@ -20,7 +21,7 @@ export async function passwordFor(settings: Settings, host: Host): Promise<strin
     }
     const name = host.name === defaultSocketDirectory() ? "localhost" : host.name;
     const wanted = [name, String(host.port), settings.database, settings.user];
-    const password = (await readFile(path, "utf8"))
+    const password = readTextFile(path)
       .split(/\r?\n/)
       .map((line) => ENTRY.exec(line)?.slice(1) ?? [])
       .find((fields) => wanted.every((value, i) => fields[i] === "*" || unescaped(fields[i]) === value))?.[4];

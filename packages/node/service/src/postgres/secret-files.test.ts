@@ -2,7 +2,8 @@ import { generateKeyPairSync } from "node:crypto";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import tls from "node:tls";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { selfSigned } from "../testing/self-signed.ts";
 import { passwordFor } from "./password-file.ts";
 import { settingsOf } from "./settings.ts";
@@ -22,9 +23,9 @@ function simulate(platform: NodeJS.Platform): string {
   return home;
 }
 
-function writeSecrets(home: string, mode: number) {
+function writeSecrets(home: string, mode: number, encode = (text: string) => Buffer.from(text)) {
   const write = (name: string, content: string) => {
-    writeFileSync(join(home, name), content);
+    writeFileSync(join(home, name), encode(content));
     chmodSync(join(home, name), mode);
     return join(home, name);
   };
@@ -51,6 +52,27 @@ test.each(["666", "620", "604"])("Linux rejects secret files with mode %s", asyn
   const { readPassword, loadKey } = writeSecrets(simulate("linux"), Number.parseInt(mode, 8));
   await expect(readPassword()).rejects.toThrow("accessible to other users");
   expect(loadKey).toThrow("accessible to other users");
+});
+
+test("secret files may be UTF-16 with a BOM", async () => {
+  const encode = (text: string) => Buffer.from(`\uFEFF${text}`, "utf16le");
+  const { readPassword, loadKey } = writeSecrets(simulate(process.platform), 0o600, encode);
+  expect(await readPassword()).toBe("example");
+  expect(loadKey).not.toThrow();
+});
+
+test("a password that is not valid UTF-8 is rejected instead of altered", async () => {
+  const encode = (text: string) => Buffer.from(text.replace("example", "exämple"), "latin1");
+  const { readPassword } = writeSecrets(simulate(process.platform), 0o600, encode);
+  await expect(readPassword()).rejects.toThrow("passwords, line 1, column 11: invalid UTF-8");
+});
+
+test("an empty root certificate file does not select the default roots", () => {
+  const home = simulate(process.platform);
+  writeFileSync(join(home, "root"), "");
+  using createContext = vi.spyOn(tls, "createSecureContext");
+  tlsOptions(settingsOf(DATABASE_URL, { HOME: home, PGSSLROOTCERT: join(home, "root") }).tls, "db");
+  expect(createContext).toHaveBeenCalledWith(expect.objectContaining({ ca: [""] }));
 });
 
 test("a client key with another algorithm than its certificate is rejected", () => {

@@ -1,9 +1,10 @@
 /** Translates libpq's TLS settings to those of Node.js (PostgreSQL manual, "SSL Support"). */
 
 import { X509Certificate } from "node:crypto";
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { isIP } from "node:net";
 import tls, { type ConnectionOptions } from "node:tls";
+import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { recordVerifiedChain, trackCertificateFile } from "../certificates/expiry.ts";
 import { checkKeyPair } from "../certificates/key-pair.ts";
@@ -35,11 +36,12 @@ export function tlsOptions(settings: TlsSettings, hostName: string): ConnectionO
   };
 }
 
-function trustedRoots({ mode, rootCertificate }: TlsSettings): Buffer | string[] | undefined {
+function trustedRoots({ mode, rootCertificate }: TlsSettings): string[] | undefined {
   if (rootCertificate === "system") return [...tls.getCACertificates(), ...tls.getCACertificates("system")];
   if (existsSync(rootCertificate)) {
     trackCertificateFile("ca", rootCertificate);
-    return readFileSync(rootCertificate);
+    // Node.js would replace a bare empty string with its default roots.
+    return [readTextFile(rootCertificate)];
   }
   if (mode !== "verify-ca" && mode !== "verify-full") return undefined;
   throw new Error(
@@ -50,7 +52,7 @@ function trustedRoots({ mode, rootCertificate }: TlsSettings): Buffer | string[]
 
 /** Splits a file into its revocation lists, because Node.js reads only the first list in each string. */
 function revocationLists(path: string): string[] {
-  return readFileSync(path, "utf8")
+  return readTextFile(path)
     .split(/(?=-----BEGIN X509 CRL-----)/)
     .filter((part) => part.includes("X509 CRL"));
 }
@@ -64,7 +66,7 @@ function clientCertificate({ certificate, key, keyPassword }: TlsSettings): tls.
     );
   }
   trackCertificateFile("tls_client", certificate);
-  const pair = { cert: readFileSync(certificate), key: readFileSync(key), passphrase: keyPassword };
+  const pair = { cert: readTextFile(certificate), key: readTextFile(key), passphrase: keyPassword };
   checkKeyPair(pair);
   return pair;
 }
