@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { type NetworkState, type ProposeOutcome, Wallet } from "@mobilecoin-ts/sdk";
+import { type NetworkState, openWallet, type ProposeOutcome } from "@mobilecoin-ts/sdk";
 import { nodeThreads, StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { growLedger } from "../testkit/ledger/synthetic-ledger.ts";
 
@@ -66,7 +66,10 @@ async function measureScan(store: LedgerStore, size: number, threads: number): P
   let bare = NEVER;
   for (let round = 0; round < ROUNDS; round++) {
     bare = leastOf(bare, await bareChecks(size / threads, threads));
-    const wallet = new Wallet({ account: AccountKey.random(), ledger: new BenchLedger(store, threads) });
+    await using wallet = await openWallet({
+      account: AccountKey.random(),
+      network: new BenchLedger(store, threads),
+    });
     const start = performance.now();
     const before = process.cpuUsage();
     await wallet.sync();

@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { type ScanThreads, webThreads } from "@mobilecoin-ts/sdk/scan";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
 import { MemoryLedger } from "../../packages/wallet/sdk/src/testing/memory-ledger.ts";
@@ -34,7 +34,7 @@ export async function scanInWorkers(): Promise<{ readonly found: number; readonl
   for (let block = 0; block < 11; block++) {
     ledger.append([...new Array(1999).fill(nobodys), block === 7 ? txOut : nobodys]);
   }
-  const wallet = new Wallet({ account, ledger });
+  await using wallet = await openWallet({ account, network: ledger });
   await wallet.sync();
-  return { found: wallet.outputs.length, answers: responseCount };
+  return { found: wallet.snapshot.outputs.length, answers: responseCount };
 }

@@ -7,7 +7,7 @@ import { parseSigStruct } from "@mobilecoin-ts/attestation";
 import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
 import { LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store";
 import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
-import { formatTokenAmount, parseTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
+import { formatTokenAmount, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { readIdentities } from "../../apps/cli/src/files/trust-files.ts";
 import { VoteDatabase } from "../../packages/node/consensus/src/node/votes/vote-database.ts";
@@ -43,18 +43,17 @@ describeReleases("network and ledger reader data", (released) => {
       expect(isvSvn).toBeGreaterThanOrEqual(before.isvSvn);
     }
 
-    const wallets = [account("alice"), account("bob")].map(
-      (key) => new Wallet({ account: key, ledger: devnet.ledger }),
-    );
-    const [alice, bob] = wallets as [Wallet, Wallet];
+    await using alice = await openWallet({ account: account("alice"), network: devnet.ledger });
+    await using bob = await openWallet({ account: account("bob"), network: devnet.ledger });
+    const wallets = [alice, bob];
     const balances = async () => {
       await Promise.all(wallets.map((wallet) => wallet.sync()));
-      return wallets.map((wallet) => formatTokenAmount(wallet.balances().get(0n) ?? 0n));
+      return wallets.map((wallet) => formatTokenAmount(wallet.snapshot.balance().total));
     };
     expect(await balances()).toEqual(["99.2496 MOB", "8.25 MOB"]);
     expect(devnet.store.blockCount()).toBe(4n);
 
-    const payment = await alice.send({ to: bob.address, amount: parseTokenAmount("9.2492") });
+    const payment = await alice.pay({ to: bob.address, amount: parseTokenAmount("9.2492") });
     expect(await payment.confirmed()).toBe(4n);
     expect(await balances()).toEqual(["90 MOB", "17.4992 MOB"]);
     expect(await verifyLedger(devnet.store)).toMatchObject({ blocks: 5 });
@@ -89,8 +88,8 @@ describeReleases(
       await using devnet = await Devnet.start(dataDir);
       const admin = `insecure-mca://127.0.0.1:${devnet.plan.nodes[2]!.adminPort}/`;
       expect((await mobilecoinHere(["doctor", admin])).out).toContain("until its peers have decided block 4");
-      const wallet = new Wallet({ account: devnetAccount(1), ledger: devnet.ledger });
-      await (await wallet.send({ to: wallet.address, amount: 1n })).confirmed();
+      await using wallet = await openWallet({ account: devnetAccount(1), network: devnet.ledger });
+      await (await wallet.pay({ to: wallet.address, amount: 1n })).confirmed();
       expect(await mobilecoinHere(["consensus-tool", "check", admin, "--wait", "240"])).toMatchObject({
         status: 0,
       });

@@ -5,7 +5,7 @@ import { PROPOSE_TX_RESULTS, type ProposeTxResult } from "@mobilecoin-ts/consens
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { Devnet, type DevnetOptions, devnetAccount } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { type PaymentOptions, Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet, type PayOptions } from "@mobilecoin-ts/sdk";
 import {
   blockVersion,
   DEFAULT_MINIMUM_FEE,
@@ -27,6 +27,7 @@ import {
   unsignedPayment,
   unspentInputs,
 } from "../../apps/cli/src/commands/demo/attack-transactions.ts";
+import { prepareTransaction } from "../../testkit/prepare-transaction.ts";
 
 const account = devnetAccount(1);
 const to = devnetAccount(2).defaultSubaddress;
@@ -57,7 +58,8 @@ class Target {
   static async start(options: DevnetOptions = {}): Promise<Target> {
     const directory = mkdtempSync(join(tmpdir(), "results-"));
     const devnet = await Devnet.start(directory, { topology: "single", anyPorts: true, ...options });
-    const inputs = await unspentInputs(devnet, { wallet: new Wallet({ account, ledger: devnet.ledger }) }, 2);
+    await using wallet = await openWallet({ account, network: devnet.ledger });
+    const inputs = await unspentInputs(devnet, { wallet }, 2);
     const value = inputs.reduce((sum, input) => sum + input.value, -DEFAULT_MINIMUM_FEE) / 2n;
     const unsigned = await unsignedPayment(devnet, { account }, inputs, [
       { to, value },
@@ -72,10 +74,10 @@ class Target {
   }
 
   /** A payment built by a wallet. */
-  async payment(payment: Partial<PaymentOptions> = {}, tombstoneDistance?: bigint): Promise<Tx> {
-    const options = tombstoneDistance === undefined ? {} : { tombstoneDistance };
-    const wallet = new Wallet({ account: devnetAccount(3), ledger: this.devnet.ledger, ...options });
-    return (await wallet.prepare({ to, amount: 1n, ...payment })).tx;
+  payment(options: PayOptions = {}, tombstoneDistance?: bigint): Promise<Tx> {
+    const distance = tombstoneDistance === undefined ? {} : { tombstoneDistance };
+    const from = { account: devnetAccount(3), network: this.devnet.ledger, ...distance };
+    return prepareTransaction(from, { to, amount: 1n }, options);
   }
 
   /** Alters the payment after signing. */

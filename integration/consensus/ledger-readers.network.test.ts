@@ -14,7 +14,7 @@ import {
 import { archiveBlockPath, encodeArchiveBlock, makeChildBlock } from "@mobilecoin-ts/ledger";
 import { openArchives } from "@mobilecoin-ts/ledger-store";
 import { fileDestination } from "@mobilecoin-ts/ledger-sync";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { describeFailure } from "../../apps/cli/src/core/describe-failure.ts";
 import { runWords } from "../../apps/cli/src/program.ts";
@@ -70,7 +70,7 @@ const TRUST = 'trusted_identities = "trusted-identities.json"\nroot = "attestati
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "readers-"));
   devnet = await Devnet.start(join(directory, "net"), { topology: "dense3", anyPorts: true });
-  const payer = new Wallet({ account: devnetAccount(1), ledger: devnet.ledger });
+  await using payer = await openWallet({ account: devnetAccount(1), network: devnet.ledger });
   await payer.sync();
   for (let i = 0; i < 4; i++) {
     const to = devnetAccount(2).defaultSubaddress;

@@ -16,7 +16,7 @@ import {
   type DevnetOptions,
   governorKeyFile,
 } from "@mobilecoin-ts/devnet";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { type GrpcTransport, grpcTransport } from "@mobilecoin-ts/service";
 import { blockVersion, type MintConfigTxPrefix, type MintTxPrefix } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
@@ -119,9 +119,9 @@ describe("minting on a three-node network", () => {
     expect(await client.propose(mint)).toMatchObject({ kind: "refused", reason: "NonceAlreadyUsed" });
     expect(await client.propose(mintTx(301n))).toMatchObject({ reason: "AmountExceedsMintLimit" });
 
-    const wallet = new Wallet({ account: receiver, ledger: devnet.ledger });
+    await using wallet = await openWallet({ account: receiver, network: devnet.ledger });
     await wallet.sync();
-    expect(wallet.balances().get(TOKEN)).toBe(700n);
+    expect(wallet.snapshot.balance(TOKEN).total).toBe(700n);
     const ids = devnet.ledger.stores.map((store) => store.latestBlock().id.join());
     expect(new Set(ids).size).toBe(1);
   });

@@ -15,7 +15,7 @@ import {
   nodeLedgerFolder,
   peerResponderId,
 } from "@mobilecoin-ts/devnet";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
@@ -25,6 +25,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { Operator, readProcedure } from "../../testkit/cli/procedure.ts";
 import { installCommand } from "../../testkit/cli/terminal.ts";
 import { hasPromtool } from "../../testkit/monitoring/observer.ts";
+import { prepareTransaction } from "../../testkit/prepare-transaction.ts";
 import { alertsOf, healthOf } from "./validator.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -34,8 +35,8 @@ afterEach(() => vi.unstubAllEnvs());
 
 /** Sends a payment, and returns the index of its block. */
 async function pay(ledger: NetworkAccess, payer: number): Promise<bigint> {
-  const wallet = new Wallet({ ledger, account: devnetAccount(payer) });
-  return (await wallet.send({ to: devnetAccount(0).defaultSubaddress, amount: 5n })).confirmed();
+  await using wallet = await openWallet({ network: ledger, account: devnetAccount(payer) });
+  return await (await wallet.pay({ to: devnetAccount(0).defaultSubaddress, amount: 5n })).confirmed();
 }
 
 /** Runs the network for one payment, and returns the id of its block. */
@@ -120,9 +121,8 @@ test.skipIf(!hasPromtool())(
         block_conflicts: Array(2).fill({ block_index: 1, block_id: ownId, peer_block_id: peerId }),
       });
       await using ledger = await openOnly(plan, forked);
-      const wallet = new Wallet({ ledger, account: devnetAccount(3) });
-      await wallet.sync();
-      const { tx } = await wallet.prepare({ to: devnetAccount(0).defaultSubaddress, amount: 5n });
+      const payee = { to: devnetAccount(0).defaultSubaddress, amount: 5n };
+      const tx = await prepareTransaction({ network: ledger, account: devnetAccount(3) }, payee);
       await expect(ledger.propose(tx)).rejects.toMatchObject({ code: "NodeUnavailable" });
 
       using client = connect(forked.clientPort);

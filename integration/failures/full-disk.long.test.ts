@@ -8,11 +8,11 @@ import { devnetAccount, NetworkAccess } from "@mobilecoin-ts/devnet";
 import { archiveBlockPath } from "@mobilecoin-ts/ledger";
 import { numberedBlock } from "@mobilecoin-ts/ledger/testing";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { Wallet } from "@mobilecoin-ts/sdk";
 import { describe, expect, test } from "vitest";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import { validatorCommand } from "../../testkit/cli/validator-command.ts";
 import { hasPromtool } from "../../testkit/monitoring/observer.ts";
+import { prepareTransaction } from "../../testkit/prepare-transaction.ts";
 import { alertsOf, diagnosisOf, planSingleNode } from "./validator.ts";
 
 const MAIN = fileURLToPath(new URL("../../apps/cli/src/main.ts", import.meta.url));
@@ -54,13 +54,15 @@ describe.skipIf(!canMount || !hasPromtool())("on a full disk", () => {
     const ledgerPath = join(disk.path, "ledger");
     const command = validatorCommand(plan, node, ledgerPath);
     await using ledger = await NetworkAccess.open(plan);
-    const wallet = new Wallet({ account: devnetAccount(1), ledger });
     const alerts = alertsOf(node);
     const isFull = new RegExp(`"path":"${ledgerPath}".*the disk is full`);
 
     await using first = disk.start(command);
     await first.says(/consensus node started/);
-    const { tx } = await wallet.prepare({ to: devnetAccount(2).defaultSubaddress, amount: 1n });
+    const tx = await prepareTransaction(
+      { account: devnetAccount(1), network: ledger },
+      { to: devnetAccount(2).defaultSubaddress, amount: 1n },
+    );
     disk.fill();
     await first.says(isFull);
     expect(await alerts.firingAfter(10)).toContain("DiskNearlyFull");

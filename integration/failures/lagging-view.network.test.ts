@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { fogUrisOf, openFog, readFogTrust } from "../../packages/devnet/src/fog/fog-access.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
@@ -31,7 +31,7 @@ test.skipIf(!hasPromtool())(
     ]);
     const doctor = async (...words: string[]) =>
       (await mobilecoinHere(["doctor", "--network", app, "--timeout", "60", ...words])).out;
-    const wallet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+    await using wallet = await openWallet({ account: devnetAccount(0), network: devnet.ledger });
     const account = AccountKey.random().withFog(fog.info);
     const phone = new StrictPhone(account);
     await using connection = openFog(
@@ -41,7 +41,7 @@ test.skipIf(!hasPromtool())(
     );
     const addBlocks = async (count: number) => {
       for (let i = 0; i < count; i++) {
-        const payment = await wallet.send({ to: account.defaultSubaddress, amount: 1n });
+        const payment = await wallet.pay({ to: account.defaultSubaddress, amount: 1n });
         await payment.confirmed({ pollInterval: 20 });
       }
     };

@@ -10,7 +10,7 @@ import {
   nodeLedgerFolder,
   peerResponderId,
 } from "@mobilecoin-ts/devnet";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 
@@ -33,9 +33,9 @@ test("the operator's commands follow a validator through lost votes, a waiver an
   await using directory = await mkdtempDisposable(join(tmpdir(), "maintenance-"));
   await using devnet = await Devnet.start(directory.path, { topology: "dense3", fog: false, anyPorts: true });
   const [first, second, restored] = devnet.plan.nodes as [NodePlan, NodePlan, NodePlan];
-  const wallet = new Wallet({ ledger: devnet.ledger, account: devnetAccount(1) });
+  await using wallet = await openWallet({ network: devnet.ledger, account: devnetAccount(1) });
   const pay = async () =>
-    (await wallet.send({ to: devnetAccount(0).defaultSubaddress, amount: 5n })).confirmed();
+    (await wallet.pay({ to: devnetAccount(0).defaultSubaddress, amount: 5n })).confirmed();
   const loseVotes = async () => {
     await devnet.stopNode(restored.name);
     rmSync(`${findKey(restored)}.votes`, { recursive: true });

@@ -2,7 +2,7 @@ import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { alertsOf, diagnosisOf, healthOf } from "./validator.ts";
@@ -28,8 +28,8 @@ test.skipIf(!hasPromtool())("a node on an idle network is not serving while it h
   for (const { clientPort } of network.plan.nodes.slice(0, 2)) {
     await expect.poll(() => healthOf(clientPort), { interval: 250, timeout: 60_000 }).toBe("SERVING");
   }
-  const wallet = new Wallet({ account: devnetAccount(1), ledger: network.ledger });
-  const payment = await wallet.send({ to: devnetAccount(2).defaultSubaddress, amount: 1n });
+  await using wallet = await openWallet({ account: devnetAccount(1), network: network.ledger });
+  const payment = await wallet.pay({ to: devnetAccount(2).defaultSubaddress, amount: 1n });
   expect(await payment.confirmed()).toBe(1n);
   expect(await alerts.firingAfter(2)).toEqual([]);
 });

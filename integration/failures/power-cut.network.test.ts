@@ -9,13 +9,14 @@ import {
   peerResponderId,
 } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
 import { NetworkAccess } from "../../packages/devnet/src/client/network-access.ts";
 import type { NodeHost } from "../../packages/devnet/src/nodes/node-host.ts";
 import { runNode } from "../../packages/devnet/src/nodes/run-node.ts";
 import { VoteDatabase } from "../../packages/node/consensus/src/node/votes/vote-database.ts";
+import { prepareTransaction } from "../../testkit/prepare-transaction.ts";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
 
 /** The instant at which the first node has stored a ballot of this kind, or the block. */
@@ -67,10 +68,9 @@ afterEach(async () => {
 
 afterAll(() => rmSync(directory, { recursive: true }));
 
-async function prepare(ledger: NetworkAccess, payer: number) {
-  const wallet = new Wallet({ ledger, account: devnetAccount(payer) });
-  await wallet.sync();
-  return (await wallet.prepare({ to: devnetAccount(0).defaultSubaddress, amount: 5n })).tx;
+function prepare(network: NetworkAccess, payer: number): Promise<Tx> {
+  const payee = { to: devnetAccount(0).defaultSubaddress, amount: 5n };
+  return prepareTransaction({ network, account: devnetAccount(payer) }, payee);
 }
 
 /** Copies all disks, once per instant. All nodes run on this thread, so the copies are consistent. */
@@ -97,8 +97,8 @@ const listStatuses = () => Promise.all(restarted.map((host) => host.status()));
 
 /** Makes a new payment, and waits until all three nodes have it in equal ledgers. */
 async function payOnAllNodes(ledger: NetworkAccess): Promise<void> {
-  const wallet = new Wallet({ ledger, account: devnetAccount(3) });
-  const index = await (await wallet.send({ to: devnetAccount(0).defaultSubaddress, amount: 7n })).confirmed();
+  await using wallet = await openWallet({ network: ledger, account: devnetAccount(3) });
+  const index = await (await wallet.pay({ to: devnetAccount(0).defaultSubaddress, amount: 7n })).confirmed();
   await expect.poll(() => ledger.stores.filter((store) => store.blockCount() > index).length).toBe(3);
   expect(ledger.stores.map((store) => store.block(index).id)).toEqual(
     Array(3).fill(ledger.store.block(index).id),

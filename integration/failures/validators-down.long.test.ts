@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createClient } from "@connectrpc/connect";
 import { clientResponderId, Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
@@ -49,9 +49,9 @@ test.skipIf(!hasPromtool())(
       (await fetch(`${service.url}/health`)).status,
       (await createClient(Health, transport).check({})).status,
     ];
-    const payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+    await using payer = await openWallet({ account: devnetAccount(0), network: devnet.ledger });
     const expectToFollowTo = async (blockCount: number) => {
-      await (await payer.send({ to: devnetAccount(1).defaultSubaddress, amount: 1n })).confirmed();
+      await (await payer.pay({ to: devnetAccount(1).defaultSubaddress, amount: 1n })).confirmed();
       await expect
         .poll(() => Promise.all(targets.map(({ url }) => blockCountAt(url))), PATIENTLY)
         .toEqual([blockCount, blockCount]);

@@ -25,7 +25,7 @@ import {
 } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { sleep } from "@mobilecoin-ts/runtime";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
@@ -103,16 +103,16 @@ async function readLatestBlock(path = join(state, "node0/ledger")) {
   return store.latestBlock();
 }
 
-async function pay(wallet: Wallet): Promise<void> {
+async function pay(wallet: OpenWallet): Promise<void> {
   await wallet.sync();
-  const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n });
+  const payment = await wallet.pay({ to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n });
   await payment.confirmed();
 }
 
 /** Sends payments until `work` finishes. Fails if a payment fails, or if none is confirmed in that time. */
 async function payDuring(work: () => Promise<unknown>): Promise<void> {
   await using ledger = await NetworkAccess.open(plan);
-  const wallet = new Wallet({ account: devnetAccount(0), ledger });
+  await using wallet = await openWallet({ account: devnetAccount(0), network: ledger });
   let confirmed = 0;
   const done = new AbortController();
   const paying = (async () => {
@@ -135,7 +135,8 @@ async function payDuring(work: () => Promise<unknown>): Promise<void> {
 /** Sends a payment, and waits until the specified nodes have the same block for it. */
 async function expectAgreement(...indices: readonly number[]): Promise<void> {
   await using ledger = await NetworkAccess.open({ ...plan, nodes: indices.map((index) => nodes[index]!) });
-  await pay(new Wallet({ account: devnetAccount(0), ledger }));
+  await using wallet = await openWallet({ account: devnetAccount(0), network: ledger });
+  await pay(wallet);
   const block = ledger.store.latestBlock();
   for (const store of ledger.stores) await expect.poll(() => store.latestBlock()).toEqual(block);
 }

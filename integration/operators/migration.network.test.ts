@@ -17,7 +17,7 @@ import {
   sigStructFile,
 } from "@mobilecoin-ts/devnet";
 import { convertLedgerToReference, copyOriginLedger, LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { formatNetwork, testnet, Wallet } from "@mobilecoin-ts/sdk";
+import { formatNetwork, openWallet, testnet } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
@@ -127,9 +127,9 @@ function runWith(environment: NodeJS.Dict<string>, words: readonly string[]) {
 
 /** Sends a payment and returns the index of its block. */
 async function pay(): Promise<bigint> {
-  const wallet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
-  const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1n });
-  return payment.confirmed();
+  await using wallet = await openWallet({ account: devnetAccount(0), network: devnet.ledger });
+  const payment = await wallet.pay({ to: devnetAccount(1).defaultSubaddress, amount: 1n });
+  return await payment.confirmed();
 }
 
 /** Returns the error of a node that has the converted ledger, but otherwise the Rust node's configuration. */

@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { connectNetwork, Wallet } from "@mobilecoin-ts/sdk";
+import { connectNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport, requestChecks, startServer, tokenAuthenticator } from "@mobilecoin-ts/service";
 import { authToken } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
@@ -41,10 +41,10 @@ test("a wallet pays over plain HTTP and gRPC through a server that requires cred
         credentials,
         ...(transport === undefined ? {} : { transport: (uri) => transport(uri) }),
       });
-      const wallet = new Wallet({ account, ledger: connection });
+      await using wallet = await openWallet({ account, network: connection });
       await wallet.sync();
       await services.restart();
-      await (await wallet.send({ to: account.subaddress(5n), amount: MOB / 2n })).confirmed({
+      await (await wallet.pay({ to: account.subaddress(5n), amount: MOB / 2n })).confirmed({
         pollInterval: 5,
       });
       expect([...cookies]).toEqual([null, "route=7"]);

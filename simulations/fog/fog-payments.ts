@@ -1,7 +1,13 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet, type DevnetOptions, devnetAccount, type FogFault } from "@mobilecoin-ts/devnet";
 import { PHONE_SDKS, PhoneContractError, StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import {
+  createIdempotencyKey,
+  memoryStore,
+  type OpenWallet,
+  openWallet,
+  type Store,
+} from "@mobilecoin-ts/sdk";
 import {
   type FogConnection,
   fogAccessOf,
@@ -84,8 +90,10 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
   const claims: Claim[] = [];
   const openPhones = (key: AccountKey) => PHONE_SDKS.map((sdk) => new StrictPhone(key, sdk));
   const phones = keys.map(openPhones);
-  let fogWallets = await openFogWallets(devnet, replicated, keys);
-  let payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+  const stores = keys.map(() => memoryStore());
+  const openPayer = () => openWallet({ account: devnetAccount(0), network: devnet.ledger });
+  let fogWallets = await openFogWallets(devnet, replicated, keys, stores);
+  let payer = await openPayer();
 
   async function injectFault(): Promise<void> {
     const event = random.pick([
@@ -108,8 +116,8 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     await close();
     devnet = await start();
     replicated = await startReplicas();
-    fogWallets = await openFogWallets(devnet, replicated, keys, fogWallets);
-    payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+    fogWallets = await openFogWallets(devnet, replicated, keys, stores);
+    payer = await openPayer();
   }
 
   /** Stops replicas while new wallets keep syncing from the start, which queries both routers. */
@@ -117,9 +125,13 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
     const ledger = fogAccessOf(fog.connection, devnet.ledger);
     const index = received.at(-1)?.account ?? 0;
     const account = keys[index]!;
+    const syncNewWallet = async () => {
+      await using wallet = await openWallet({ account, network: ledger });
+      await wallet.sync();
+    };
     const sync = () =>
       Promise.all([
-        new Wallet({ account, ledger }).sync(),
+        syncNewWallet(),
         ...[...phones[index]!, ...openPhones(account)].map((phone) =>
           checkPhone(index, phone, fog.connection),
         ),
@@ -140,6 +152,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
   async function close(): Promise<void> {
     for (const counter of (await replicated?.failedCalls()) ?? [])
       wrong.push(`a router failed calls: ${counter}`);
+    await payer.close();
     await fogWallets[Symbol.asyncDispose]();
     await replicated?.[Symbol.asyncDispose]();
     await devnet.close();
@@ -168,7 +181,7 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
       client: "wallet",
       account,
       blockCount: wallet.blockCount,
-      balance: wallet.balances().get(0n) ?? 0n,
+      balance: wallet.snapshot.balance().total,
     });
     const fog = (account % 2 === 0 ? replicated?.connection : undefined) ?? fogWallets.connection;
     const counts = await Promise.all(phones[account]!.map((phone) => checkPhone(account, phone, fog)));
@@ -182,7 +195,10 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
       if (random.chance(1 / BETWEEN_EVENTS)) await devnet.heal();
       const account = random.integer(0, accounts - 1);
       const amount = BigInt(random.integer(1, 1_000_000));
-      const payment = await payer.send({ to: keys[account]!.defaultSubaddress, amount });
+      const payment = await payer.pay(
+        { to: keys[account]!.defaultSubaddress, amount },
+        { idempotencyKey: createIdempotencyKey() },
+      );
       received.push({ account, amount, block: await payment.confirmed({ pollInterval: 10 }) });
       if (random.chance(1 / BETWEEN_CHECKS)) await check(random.integer(0, accounts - 1));
       onProgress(done + 1);
@@ -216,30 +232,32 @@ export async function fogPayments(options: FogPaymentsOptions): Promise<FogPayme
 }
 
 interface FogWallets extends AsyncDisposable {
-  readonly wallets: readonly Wallet[];
+  readonly wallets: readonly OpenWallet[];
   /** The connection to the network's own Fog servers. */
   readonly connection: FogConnection;
 }
 
-/**
- * Creates a Fog wallet for each account. If earlier wallets are passed in `before`, the new wallets resume from their
- * stored state.
- */
+/** Opens a Fog wallet for each account, which resumes from the account's store. */
 async function openFogWallets(
   devnet: Devnet,
   replicated: ReplicatedFog | undefined,
   keys: readonly AccountKey[],
-  before?: FogWallets,
+  stores: readonly Store[],
 ): Promise<FogWallets> {
   const connection = openFog(fogUrisOf(devnet.plan.services!), await readFogTrust(devnet.dataDir), "");
   const ledger = fogAccessOf(connection, devnet.ledger);
   const routed = replicated === undefined ? ledger : fogAccessOf(replicated.connection, devnet.ledger);
-  return {
-    wallets: keys.map(
-      (account, i) =>
-        new Wallet({ account, ledger: i % 2 === 0 ? routed : ledger, stored: before?.wallets[i]?.store() }),
+  const wallets = await Promise.all(
+    keys.map((account, i) =>
+      openWallet({ account, network: i % 2 === 0 ? routed : ledger, store: stores[i]! }),
     ),
+  );
+  return {
+    wallets,
     connection,
-    [Symbol.asyncDispose]: () => connection[Symbol.asyncDispose](),
+    async [Symbol.asyncDispose]() {
+      await Promise.all(wallets.map((wallet) => wallet.close()));
+      await connection[Symbol.asyncDispose]();
+    },
   };
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet, devnetAccount, type FogConnection } from "@mobilecoin-ts/devnet";
 import { PHONE_SDKS, StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { fogAccessOf } from "../../packages/devnet/src/fog/fog-access.ts";
 import { startReplicatedFog } from "./replicated-fog.ts";
@@ -15,12 +15,12 @@ test("no sync fails during a rolling restart, or while the open range is closed 
   const devnet = await Devnet.start(dataDir, { topology: "single", fog: true, anyPorts: true });
   resources.defer(() => devnet.close());
   const account = AccountKey.random().withFog(devnet.fog!.info);
-  const payer = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
+  await using payer = await openWallet({ account: devnetAccount(0), network: devnet.ledger });
   /** The block of each payment. Every payment has the value 1. */
   const paidAt: bigint[] = [];
   async function payUntil(blockCount: bigint): Promise<void> {
     while (devnet.store.blockCount() < blockCount) {
-      const payment = await payer.send({ to: account.defaultSubaddress, amount: 1n });
+      const payment = await payer.pay({ to: account.defaultSubaddress, amount: 1n });
       paidAt.push(await payment.confirmed({ pollInterval: 10 }));
     }
   }
@@ -33,9 +33,11 @@ test("no sync fails during a rolling restart, or while the open range is closed 
   const claims: { readonly blockCount: bigint; readonly balance: bigint }[] = [];
   /** Syncs a new wallet and new phones, and returns the lowest of their block counts. */
   async function sync(connection: FogConnection): Promise<number> {
-    const wallet = new Wallet({ account, ledger: fogAccessOf(connection, devnet.ledger) });
+    await using wallet = await openWallet({ account, network: fogAccessOf(connection, devnet.ledger) });
     const results = await Promise.all([
-      wallet.sync().then(() => ({ blockCount: wallet.blockCount, balance: wallet.balances().get(0n) ?? 0n })),
+      wallet
+        .sync()
+        .then((snapshot) => ({ blockCount: snapshot.blockCount, balance: snapshot.balance().total })),
       ...PHONE_SDKS.map((sdk) => new StrictPhone(account, sdk).sync(connection)),
     ]);
     claims.push(...results);

@@ -15,7 +15,13 @@ import {
   NetworkAccess,
   type NetworkPlan,
 } from "@mobilecoin-ts/devnet";
-import { ConsensusConnection, type LedgerAccess, Wallet } from "@mobilecoin-ts/sdk";
+import {
+  ConsensusConnection,
+  createIdempotencyKey,
+  type LedgerAccess,
+  type OpenWallet,
+  openWallet,
+} from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
@@ -55,7 +61,7 @@ export class HonestWallet implements Overheard {
   readonly verify: EvidenceVerifier;
   readonly #access: NetworkAccess;
   readonly #close: () => void;
-  readonly #wallet: Wallet;
+  readonly #wallet: Promise<OpenWallet>;
   #tip: Tip = { index: 0n, id: new Uint8Array(32) };
   #tipAt = Number.NEGATIVE_INFINITY;
   #stopping = false;
@@ -96,7 +102,7 @@ export class HonestWallet implements Overheard {
       connection.close();
       inner.close();
     };
-    this.#wallet = new Wallet({ account: devnetAccount(1), ledger, tombstoneDistance: 1000n });
+    this.#wallet = openWallet({ account: devnetAccount(1), network: ledger, tombstoneDistance: 1000n });
   }
 
   static async open(plan: NetworkPlan): Promise<HonestWallet> {
@@ -117,8 +123,12 @@ export class HonestWallet implements Overheard {
   /** Sends one payment and waits until it is in a block. */
   async payOnce(): Promise<void> {
     const started = performance.now();
-    const prepared = await this.#wallet.prepare({ to: devnetAccount(2).defaultSubaddress, amount: 5n });
-    await (await this.#wallet.submit(prepared)).confirmed();
+    const wallet = await this.#wallet;
+    const prepared = await wallet.prepare(
+      { to: devnetAccount(2).defaultSubaddress, amount: 5n },
+      { idempotencyKey: createIdempotencyKey() },
+    );
+    await (await wallet.submit(prepared)).confirmed();
     this.confirmMs.push(performance.now() - started);
   }
 
@@ -138,12 +148,13 @@ export class HonestWallet implements Overheard {
   }
 
   async sync(): Promise<void> {
-    await this.#wallet.sync();
+    await (await this.#wallet).sync();
   }
 
   async close(): Promise<void> {
     this.#stopping = true;
     await this.#paying;
+    await (await this.#wallet).close();
     this.#close();
     await this.#access.close();
   }

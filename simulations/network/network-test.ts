@@ -6,10 +6,12 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { Devnet, devnetAccount, NetworkAccess, nodeLedgerFolder } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
-import { SdkError, Wallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, type OpenWallet, openWallet, SdkError } from "@mobilecoin-ts/sdk";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 import { SeededRandom } from "../../packages/protocol/scp/src/simulator/random.ts";
 
+/** The number of funded accounts that fund the clients concurrently. */
+const PAYERS = 4;
 const CLIENTS = 8;
 
 /**
@@ -96,18 +98,15 @@ async function injectFaultsUnderLoad(
     const accepted: Accepted = new Map();
     const stopping = new AbortController();
     const abandoning = new AbortController();
-    const paying = clients.map(({ account, ledger }, i) =>
-      payContinuously(
-        new Wallet({ account, ledger, tombstoneDistance: 1000n }),
-        clients[(i + 1) % CLIENTS]!.account,
-        {
-          accepted,
-          failures,
-          until: AbortSignal.any([stopping.signal, signal]),
-          abandon: AbortSignal.any([abandoning.signal, signal]),
-        },
-      ),
-    );
+    const paying = clients.map(async ({ account, ledger }, i) => {
+      await using wallet = await openWallet({ account, network: ledger, tombstoneDistance: 1000n });
+      await payContinuously(wallet, clients[(i + 1) % CLIENTS]!.account, {
+        accepted,
+        failures,
+        until: AbortSignal.any([stopping.signal, signal]),
+        abandon: AbortSignal.any([abandoning.signal, signal]),
+      });
+    });
     const pausePhase = () => pause(systemClock, phaseMs, signal);
     await pausePhase();
     for (const victim of [nodes[1]!, nodes[2]!]) {
@@ -204,16 +203,16 @@ interface Client {
 }
 
 async function fund(devnet: Devnet, clients: readonly Client[]): Promise<void> {
-  const payers = Array.from(
-    { length: 4 },
-    (_, i) => new Wallet({ account: devnetAccount(i), ledger: devnet.ledger }),
-  );
   await Promise.all(
-    payers.map(async (payer, p) => {
-      const own = clients.filter((_, i) => i % payers.length === p);
+    Array.from({ length: PAYERS }, async (_, p) => {
+      await using payer = await openWallet({ account: devnetAccount(p), network: devnet.ledger });
+      const own = clients.filter((_, i) => i % PAYERS === p);
       for (let round = 0; round < OUTPUTS_PER_CLIENT; round++) {
         for (const { account } of own) {
-          const payment = await payer.send({ to: account.defaultSubaddress, amount: 100n * UNITS_PER_MOB });
+          const payment = await payer.pay(
+            { to: account.defaultSubaddress, amount: 100n * UNITS_PER_MOB },
+            { idempotencyKey: createIdempotencyKey() },
+          );
           await payment.confirmed();
         }
       }
@@ -232,17 +231,17 @@ interface Load {
 
 /** Sends payments until aborted, waiting for each to be confirmed before sending the next. */
 async function payContinuously(
-  wallet: Wallet,
+  wallet: OpenWallet,
   to: AccountKey,
   { accepted, failures, until, abandon }: Load,
 ): Promise<void> {
   while (!until.aborted) {
     try {
-      const payment = await wallet.send(
+      const payment = await wallet.pay(
         { to: to.defaultSubaddress, amount: UNITS_PER_MOB },
-        { signal: abandon },
+        { idempotencyKey: createIdempotencyKey(), signal: abandon },
       );
-      const key = bytesToHex(payment.outputPublicKey);
+      const key = bytesToHex(payment.transactionOutputs.find(({ role }) => role === "payee")!.publicKey);
       accepted.set(key, "accepted");
       await payment.confirmed({ signal: abandon });
       accepted.set(key, "confirmed");

@@ -7,7 +7,7 @@ import {
   referenceSimulationAuthority,
   simulatedSigStruct,
 } from "@mobilecoin-ts/attestation";
-import { ConsensusConnection, Wallet } from "@mobilecoin-ts/sdk";
+import { ConsensusConnection, openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
@@ -67,8 +67,8 @@ test("clients that trust the reference's simulation root and enclave connect unm
     // The setting persists across restarts.
     await using devnet = await Devnet.start(dataDir);
     await attestAsReference(devnet);
-    const wallet = new Wallet({ account: devnetAccount(0), ledger: devnet.ledger });
-    const payment = await wallet.send({ to: devnetAccount(1).defaultSubaddress, amount: 1n });
+    await using wallet = await openWallet({ account: devnetAccount(0), network: devnet.ledger });
+    const payment = await wallet.pay({ to: devnetAccount(1).defaultSubaddress, amount: 1n });
     expect(await payment.confirmed()).toBe(1n);
   } finally {
     rmSync(dataDir, { recursive: true, force: true });

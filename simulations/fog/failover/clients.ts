@@ -1,7 +1,7 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
 import type { FogServices } from "@mobilecoin-ts/fog/client";
 import { PHONE_SDKS, PhoneContractError, StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { memoryStore, type OpenWallet, openWallet, type Store } from "@mobilecoin-ts/sdk";
 import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
 import type { Claim } from "./check-claim.ts";
 import { BLOCK_VERSION, type PayingChain } from "./paying-chain.ts";
@@ -16,7 +16,9 @@ export class Clients {
   /** The reasons of the failed syncs, until a caller removes them. */
   readonly errors: string[] = [];
   readonly #account: AccountKey;
-  readonly #wallet: Wallet;
+  readonly #store: Store;
+  readonly #open: () => Promise<OpenWallet>;
+  #wallet: OpenWallet | undefined;
   readonly #phones: readonly StrictPhone[];
   readonly #fog: ClientConnections;
   readonly #startedAt: bigint;
@@ -34,11 +36,8 @@ export class Clients {
       reports: { resolverFor: rejectPayment },
     });
     this.#account = account;
-    this.#wallet = new Wallet({
-      account,
-      ledger,
-      stored: before === undefined ? undefined : before.#wallet.store(),
-    });
+    this.#store = before === undefined ? memoryStore() : before.#store;
+    this.#open = () => openWallet({ account, network: ledger, store: this.#store });
     this.#phones = PHONE_SDKS.map((sdk) => new StrictPhone(account, sdk));
     this.#fog = fog;
     this.#startedAt = chain.blockCount;
@@ -52,6 +51,7 @@ export class Clients {
   /** Syncs every client. A phone whose sync fails temporarily claims zero blocks. @throws PhoneContractError */
   async sync(): Promise<Claim[]> {
     const common = { account: this.#account, startedAt: this.#startedAt };
+    this.#wallet ??= await this.#open();
     const wallet = this.#wallet;
     // A sync may fail while servers are down, but the reported balance must still be correct.
     await wallet.sync().catch((error: unknown) => {
@@ -62,8 +62,8 @@ export class Clients {
         ...common,
         client: "wallet",
         blockCount: wallet.blockCount,
-        balance: wallet.balances().get(0n) ?? 0n,
-        found: wallet.outputs.map(({ amount }) => amount.value),
+        balance: wallet.snapshot.balance().total,
+        found: wallet.snapshot.outputs.map(({ amount }) => amount.value),
       },
     ];
     for (const phone of this.#phones) {
@@ -75,5 +75,10 @@ export class Clients {
       claims.push({ ...common, ...synced, client: phone.sdk, found: phone.received });
     }
     return claims;
+  }
+
+  /** Closes the wallet, which saves its state for `reconnect`. */
+  async close(): Promise<void> {
+    await this.#wallet?.close();
   }
 }

@@ -101,6 +101,7 @@ export class FogUsers implements AsyncDisposable {
     const fog = this.#fog;
     this.#fog = undefined;
     await this.#syncing;
+    await Promise.all(this.#clients.map((clients) => clients.close()));
     await fog?.[Symbol.asyncDispose]();
   }
 

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { blockVersion, DEFAULT_MINIMUM_FEE, UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { Devnet } from "../devnet.ts";
@@ -48,9 +48,9 @@ test("concurrent processes can all pay from one account, whichever one hosts the
   await Promise.all(all.map(({ ended }) => ended));
   expect(blocks.every((block) => block !== undefined && block > 0n)).toBe(true);
   await using connection = await connectDevnet(dataDir);
-  const payee = new Wallet({ account: devnetAccount(2), ledger: connection.ledger });
+  await using payee = await openWallet({ account: devnetAccount(2), network: connection.ledger });
   await payee.sync();
-  const received = payee.outputs.slice(OUTPUTS_PER_ACCOUNT).map(({ amount }) => amount.value);
+  const received = payee.snapshot.outputs.slice(OUTPUTS_PER_ACCOUNT).map(({ amount }) => amount.value);
   expect(received).toEqual(all.map(() => UNITS_PER_MOB));
 });
 
@@ -74,18 +74,18 @@ test("a wallet picks up a new fee and block version after a rejection", async ()
 test("a payment that its node cannot relay is proposed to another node", async () => {
   await using network = await Devnet.start(dataDir, { topology: "dense3", anyPorts: true });
   await network.partition(["node0"]);
-  const wallet = new Wallet({ account: devnetAccount(1), ledger: network.ledger });
-  const payment = await wallet.send({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
+  await using wallet = await openWallet({ account: devnetAccount(1), network: network.ledger });
+  const payment = await wallet.pay({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
   expect(await payment.confirmed({ resubmitInterval: 500 })).toBe(1n);
   expect(network.ledger.stores.map((store) => store.blockCount())[0]).toBe(1n);
 });
 
 test("nodes reach consensus on payments over message streams", async () => {
   await using network = await Devnet.start(dataDir, { topology: "dense3", anyPorts: true });
-  const wallet = new Wallet({ account: devnetAccount(1), ledger: network.ledger });
+  await using wallet = await openWallet({ account: devnetAccount(1), network: network.ledger });
   // Streams open on the first message, so the first slot may finish before one is open.
   const payAndCheck = async (): Promise<boolean[]> => {
-    const payment = await wallet.send({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
+    const payment = await wallet.pay({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
     await payment.confirmed();
     return Promise.all(
       network.plan.nodes.map(async ({ adminPort }) => {

@@ -5,7 +5,7 @@ import { Code } from "@connectrpc/connect";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { sleep } from "@mobilecoin-ts/runtime";
-import { connectNetwork, localNetwork, Wallet } from "@mobilecoin-ts/sdk";
+import { connectNetwork, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { NetworkAccess } from "../client/network-access.ts";
 import { Devnet } from "../devnet.ts";
@@ -42,11 +42,11 @@ afterAll(async () => {
 async function pay(amount: bigint): Promise<bigint> {
   const account = devnetFogAccount(0, devnet.fog!.info);
   await using ledger = await NetworkAccess.open(devnet.plan);
-  const payer = new Wallet({ account: devnetAccount(0), ledger });
-  await (await payer.send({ to: account.defaultSubaddress, amount })).confirmed({ pollInterval: 20 });
-  const payee = new Wallet({ account, ledger });
+  await using payer = await openWallet({ account: devnetAccount(0), network: ledger });
+  await (await payer.pay({ to: account.defaultSubaddress, amount })).confirmed({ pollInterval: 20 });
+  await using payee = await openWallet({ account, network: ledger });
   await payee.sync();
-  return payee.balances().get(0n)!;
+  return payee.snapshot.balance().total;
 }
 
 test("Fog accounts are funded and receive payments, including after a key rotation", async () => {
@@ -80,14 +80,12 @@ test("apps and web pages can discover the network and get test funds", async () 
     }),
   );
   expect(responses.map(({ status }) => status)).toEqual([200, 200, 200]);
-  const wallet = new Wallet({ account, ledger: devnet.ledger });
+  await using wallet = await openWallet({ account, network: devnet.ledger });
   await wallet.sync();
-  expect(wallet.balances()).toEqual(
-    new Map([
-      [0n, 1_500_000_000_000n],
-      [1n, 3_000_000n],
-    ]),
-  );
+  expect([...wallet.snapshot.balances].map(([tokenId, { total }]) => [tokenId, total]).sort()).toEqual([
+    [0n, 1_500_000_000_000n],
+    [1n, 3_000_000n],
+  ]);
 });
 
 test.each([
@@ -185,13 +183,13 @@ test("Fog ledger holds every output in oblivious memory, with room beyond the le
 test("apps pay over plain HTTP using the network's published description", async () => {
   const { app } = devnet.plan.services!;
   await using ledger = connectNetwork(await localNetwork({ url: `${app}/network.json` }));
-  const wallet = new Wallet({ account: devnetFogAccount(1, devnet.fog!.info), ledger });
+  await using wallet = await openWallet({ account: devnetFogAccount(1, devnet.fog!.info), network: ledger });
   await wallet.sync();
-  const before = wallet.balances().get(0n)!;
-  const payment = await wallet.send({ to: wallet.address, amount: 1n });
+  const before = wallet.snapshot.balance().total;
+  const payment = await wallet.pay({ to: wallet.address, amount: 1n });
   await payment.confirmed({ pollInterval: 20 });
   await wallet.sync();
-  expect(wallet.balances().get(0n)).toBe(before - payment.fee);
+  expect(wallet.snapshot.balance().total).toBe(before - payment.fee!);
 });
 
 const PHONE_SETUPS = PHONE_PROTOCOLS.flatMap((protocol) =>
@@ -248,7 +246,7 @@ test("a restarted network keeps its Fog addresses and enclaves, and wallets see 
   await devnet.close();
   devnet = await start();
   await using fog = await devnet.connectFog();
-  const wallet = new Wallet({ account: devnetFogAccount(1, info), ledger: fog });
+  await using wallet = await openWallet({ account: devnetFogAccount(1, info), network: fog });
   await wallet.sync();
   expect(wallet.blockCount).toBe(devnet.store.blockCount());
   expect(devnet.fog?.info).toEqual(info);

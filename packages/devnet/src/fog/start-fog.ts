@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 import type { NetworkAccess } from "../client/network-access.ts";
 import { authorityFolder, fogFolder, sealFolder } from "../data-directory.ts";
@@ -79,8 +79,15 @@ export async function startFog(
 async function fundAccounts(ledger: NetworkAccess, { info }: DevnetFog): Promise<void> {
   await Promise.all(
     Array.from({ length: DEVNET_FOG_ACCOUNT_COUNT }, async (_, i) => {
-      const wallet = new Wallet({ account: devnetAccount(i), ledger });
-      const payment = await wallet.send({ to: devnetFogAccount(i, info).defaultSubaddress, amount: FUNDS });
+      await using wallet = await openWallet({
+        account: devnetAccount(i),
+        network: ledger,
+        store: memoryStore(),
+      });
+      const payment = await wallet.pay(
+        { to: devnetFogAccount(i, info).defaultSubaddress, amount: FUNDS },
+        { idempotencyKey: createIdempotencyKey() },
+      );
       await payment.confirmed({ pollInterval: 20 });
     }),
   );

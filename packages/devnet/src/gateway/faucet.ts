@@ -1,5 +1,5 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { SdkError, Wallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, memoryStore, type OpenWallet, openWallet, SdkError } from "@mobilecoin-ts/sdk";
 import type { NetworkAccess } from "../client/network-access.ts";
 import type { SeenBlocks } from "../fog/seen-blocks.ts";
 import { DEVNET_ACCOUNT_COUNT, devnetAccount } from "../ledger/devnet-accounts.ts";
@@ -20,28 +20,38 @@ export interface FaucetPayment {
  * Pays out test funds on a local network. MOB comes from the last funded account, and other tokens are minted on
  * demand.
  */
-export class Faucet {
+export class Faucet implements AsyncDisposable {
   readonly #plan: NetworkPlan;
   readonly #seen: Pick<SeenBlocks, "until">;
-  readonly #account = devnetAccount(DEVNET_ACCOUNT_COUNT - 1);
-  readonly #wallet: Wallet;
+  readonly #wallet: OpenWallet;
   /** The pending mint operations, by token. */
   readonly #mints = new Map<bigint, Promise<void>>();
 
-  constructor(plan: NetworkPlan, ledger: NetworkAccess, seen: Pick<SeenBlocks, "until">) {
+  private constructor(plan: NetworkPlan, wallet: OpenWallet, seen: Pick<SeenBlocks, "until">) {
     this.#plan = plan;
     this.#seen = seen;
-    this.#wallet = new Wallet({ account: this.#account, ledger });
+    this.#wallet = wallet;
+  }
+
+  /** Opens the faucet's wallet, and returns a faucet that the caller must dispose of. */
+  static async open(
+    plan: NetworkPlan,
+    ledger: NetworkAccess,
+    seen: Pick<SeenBlocks, "until">,
+  ): Promise<Faucet> {
+    const account = devnetAccount(DEVNET_ACCOUNT_COUNT - 1);
+    return new Faucet(plan, await openWallet({ account, network: ledger, store: memoryStore() }), seen);
   }
 
   /**
    * Sends a payment and returns its block index once Fog wallets can see it. Concurrent calls are supported.
    *
-   * @throws DevnetError `NoToken` if the token cannot be minted, or any error from `Wallet.send`.
+   * @throws DevnetError `NoToken` if the token cannot be minted, or any error from `OpenWallet.pay`.
    */
   async pay({ to, amount, tokenId }: FaucetPayment): Promise<bigint> {
+    const options = { idempotencyKey: createIdempotencyKey(), pollInterval: POLL_INTERVAL_MS };
     const pay = async (): Promise<bigint> => {
-      const payment = await this.#wallet.send({ to, amount, tokenId }, { pollInterval: POLL_INTERVAL_MS });
+      const payment = await this.#wallet.pay({ to, amount, tokenId }, options);
       const blockIndex = await payment.confirmed({ pollInterval: POLL_INTERVAL_MS });
       await this.#seen.until(blockIndex);
       return blockIndex;
@@ -58,14 +68,18 @@ export class Faucet {
 
   /** Creates a block by paying the faucet's own account, and returns its index. */
   makeBlock(): Promise<bigint> {
-    return this.pay({ to: this.#account.defaultSubaddress, amount: 1n, tokenId: 0n });
+    return this.pay({ to: this.#wallet.address, amount: 1n, tokenId: 0n });
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#wallet.close();
   }
 
   #mint(tokenId: bigint): Promise<void> {
     const known = this.#mints.get(tokenId);
     if (known !== undefined) return known;
     const { dataDir, nodes } = this.#plan;
-    const to = this.#account.defaultSubaddress;
+    const to = this.#wallet.address;
     const minted = mintTokens(nodes[0]!, dataDir, tokenId, to).finally(() => this.#mints.delete(tokenId));
     this.#mints.set(tokenId, minted);
     return minted;

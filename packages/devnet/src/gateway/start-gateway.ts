@@ -43,7 +43,7 @@ export async function startGateway(
   const ledger = parts.use(await NetworkAccess.open(plan, 0, [markOwnCall]));
   const seen = parts.use(await SeenBlocks.open(services, ledger, plan.dataDir, fog));
   await waitForFog(seen, ledger.store.blockCount() - 1n, { onWarning });
-  const faucet = new Faucet(plan, ledger, seen);
+  const faucet = parts.use(await Faucet.open(plan, ledger, seen));
   const explorer = parts.use(new ExplorerRoutes(plan, ledger, status));
   // Import lazily, so that nodes and commands that only use a network do not have to load Hono and zod.
   const { startAppGateway } = await import("./app-gateway.ts");

@@ -4,7 +4,13 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
-import { connectNetwork, type NetworkConnection, Wallet, type WalletOptions } from "@mobilecoin-ts/sdk";
+import {
+  connectNetwork,
+  type NetworkConnection,
+  type OpenWallet,
+  type OpenWalletOptions,
+  openWallet,
+} from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { newestLedgerFolder } from "../client/connect-devnet.ts";
@@ -38,9 +44,9 @@ afterAll(async () => {
 });
 
 /** Returns a funded wallet for a new account. */
-async function fundedWallet(options: Partial<WalletOptions> = {}): Promise<Wallet> {
+async function fundedWallet(options: Partial<OpenWalletOptions> = {}): Promise<OpenWallet> {
   const account = AccountKey.random(systemRandom, devnet.network.fog);
-  const wallet = new Wallet({ account, ledger: connection, ...options });
+  const wallet = await openWallet({ account, network: connection, ...options });
   await devnet.fund(wallet.address, 10n * MOB);
   return wallet;
 }
@@ -53,10 +59,10 @@ test("the files of a test worker share a network", () => {
 });
 
 test("a wallet has the funds, in any token, when fund resolves, and sees the next block", async () => {
-  const wallet = await fundedWallet();
+  await using wallet = await fundedWallet();
   await devnet.fund(wallet.address, 5n, 1n);
   await wallet.sync();
-  expect([...wallet.balances()]).toEqual([
+  expect([...wallet.snapshot.balances].map(([tokenId, { total }]) => [tokenId, total])).toEqual([
     [0n, 10n * MOB],
     [1n, 5n],
   ]);
@@ -67,63 +73,63 @@ test("a wallet has the funds, in any token, when fund resolves, and sees the nex
 
 test("a wallet without Fog reads a ledger directory and pays through the network's nodes", async () => {
   await using ledger = connectLedger(await newestLedgerFolder(dataFolderIn(directory)), devnet.network);
-  const wallet = new Wallet({ account: AccountKey.random(), ledger });
+  await using wallet = await openWallet({ account: AccountKey.random(), network: ledger });
   await devnet.fund(wallet.address, 10n * MOB);
   await vi.waitFor(
     async () => {
       await wallet.sync();
-      expect(wallet.balances().get(0n)).toBe(10n * MOB);
+      expect(wallet.snapshot.balance().total).toBe(10n * MOB);
     },
     { timeout: 60_000 },
   );
-  const sent = await wallet.send(payment());
+  const sent = await wallet.pay(payment());
   await sent.confirmed();
-  expect(wallet.balances().get(0n)).toBe(9n * MOB - sent.fee);
+  expect(wallet.snapshot.balance().total).toBe(9n * MOB - sent.fee!);
 });
 
 test("a payment is rejected with the requested code", async () => {
-  const wallet = await fundedWallet();
+  await using wallet = await fundedWallet();
   await devnet.fail({ refusal: "MemosNotAllowed" });
-  await expect(wallet.send(payment())).rejects.toMatchObject({
+  await expect(wallet.pay(payment())).rejects.toMatchObject({
     code: "Rejected",
     data: { result: "MemosNotAllowed" },
   });
   await devnet.heal();
-  await (await wallet.send(payment())).confirmed();
+  await (await wallet.pay(payment())).confirmed();
 });
 
 test("a payment succeeds even if its response is lost", async () => {
-  const wallet = await fundedWallet();
+  await using wallet = await fundedWallet();
   await devnet.fail("answers-lost");
-  const sent = await wallet.send(payment());
+  const sent = await wallet.pay(payment());
   await devnet.heal();
   expect(await sent.confirmed()).toBeGreaterThan(0n);
 });
 
 test("a lost payment expires as new blocks are added", async () => {
-  const wallet = await fundedWallet({ tombstoneDistance: 2n });
+  await using wallet = await fundedWallet({ tombstoneDistance: 2n });
   await devnet.fail("payments-lost");
-  const sent = await wallet.send(payment());
+  const sent = await wallet.pay(payment());
   for (let blocks = 0; blocks < 3; blocks++) await devnet.nextBlock();
   await expect(sent.confirmed()).rejects.toMatchObject({ code: "TombstonePassed" });
   await devnet.heal();
 });
 
 test("no blocks form while consensus is stalled, and pending payments confirm after healing", async () => {
-  const wallet = await fundedWallet();
+  await using wallet = await fundedWallet();
   await devnet.fail("consensus-stalled");
-  const sent = await wallet.send(payment());
+  const sent = await wallet.pay(payment());
   const { blockCount } = await connection.networkState();
-  expect(blockCount).toBeLessThanOrEqual(sent.tombstoneBlock);
+  expect(blockCount).toBeLessThanOrEqual(sent.tombstoneBlock!);
   await devnet.heal();
   expect(await sent.confirmed()).toBe(blockCount);
 });
 
 test("nodes can stop, restart and change their fee", async () => {
-  const wallet = await fundedWallet();
+  await using wallet = await fundedWallet();
   await devnet.fail("nodes-stopped");
-  await expect(wallet.send(payment())).rejects.toMatchObject({ code: "ServiceUnavailable" });
+  await expect(wallet.pay(payment())).rejects.toMatchObject({ code: "ServiceUnavailable" });
   await devnet.heal();
   await devnet.changeRules({ minimumFee: 512_000_000n });
-  expect((await wallet.send(payment())).fee).toBe(512_000_000n);
+  expect((await wallet.pay(payment())).fee).toBe(512_000_000n);
 });

@@ -9,7 +9,7 @@ import { Scalar, systemRandom } from "@mobilecoin-ts/curve";
 import { makeChildBlock, signBlock, signBlockMetadata } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { wallClock } from "@mobilecoin-ts/runtime";
-import { Wallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { keyImageOf } from "@mobilecoin-ts/transaction";
 import type { NetworkAccess } from "../client/network-access.ts";
 import { nodeLedgerFolder } from "../plan/network-plan.ts";
@@ -32,8 +32,15 @@ export async function prepareMining(
   const { store } = ledger;
   if (blockVersion < METADATA_SINCE_VERSION) return 0;
   if (store.blockMetadata(store.blockCount() - 1n) !== undefined) return 0;
-  const wallet = new Wallet({ account: devnetAccount(DEVNET_ACCOUNT_COUNT - 1), ledger });
-  const payment = await wallet.send({ to: wallet.address, amount: 1n }, { signal });
+  await using wallet = await openWallet({
+    account: devnetAccount(DEVNET_ACCOUNT_COUNT - 1),
+    network: ledger,
+    store: memoryStore(),
+  });
+  const payment = await wallet.pay(
+    { to: wallet.address, amount: 1n },
+    { idempotencyKey: createIdempotencyKey(), signal },
+  );
   await payment.confirmed({ pollInterval: 20, signal });
   return 1;
 }

@@ -42,8 +42,7 @@ export async function unspentInputs(
   { wallet }: Pick<Actor, "wallet">,
   count: number,
 ): Promise<OwnedInput[]> {
-  await wallet.sync();
-  const outputs = wallet.outputs.filter(({ spentIn }) => spentIn === undefined).slice(0, count);
+  const outputs = (await wallet.sync()).unspent.slice(0, count);
   const proven = await devnet.ledger.provenTxOuts(outputs.map(({ globalIndex }) => globalIndex));
   return proven.map(({ txOut, proof, index }, i) => ({
     txOut,

@@ -1,7 +1,7 @@
 import { PROPOSE_TX_RESULTS, type ProposeTxResult } from "@mobilecoin-ts/consensus";
 import { bytesToHex, compareBytes } from "@mobilecoin-ts/crypto";
 import { DEVNET_BLOCK_VERSION, type Devnet } from "@mobilecoin-ts/devnet";
-import { formatTokenAmount, parseTokenAmount } from "@mobilecoin-ts/sdk";
+import { formatTokenAmount, memoryStore, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
 import {
   DEFAULT_MINIMUM_FEE,
   keyImagesOf,
@@ -18,9 +18,9 @@ import {
   withCorruptedProof,
   withOtherAmount,
 } from "./attack-transactions.ts";
-import { type Actor, type Cast, secondWallet } from "./cast.ts";
+import type { Actor, Cast } from "./cast.ts";
 import { count, expectThat, type Narrator, shortHex } from "./narrator.ts";
-import { confirmedByAll } from "./payments.ts";
+import { confirmedByAll, prepare } from "./payments.ts";
 
 /** Tries attacks that are available to any account owner, and shows the node's responses. */
 export async function showAttacks(narrator: Narrator, devnet: Devnet, cast: Cast): Promise<void> {
@@ -74,20 +74,25 @@ async function doubleSpend(
   narrator.say("Double spend: two devices with the same keys spend the same output");
   const amount = parseTokenAmount("10");
   const to = accomplice.wallet.address;
-  const first = await attacker.wallet.prepare({ to, amount });
-  const second = await secondWallet(devnet, attacker).prepare({ to: attacker.wallet.address, amount });
-  const [image] = keyImagesOf(first.tx.signature);
-  const [secondKeyImage] = keyImagesOf(second.tx.signature);
+  const first = await prepare(attacker.wallet, { to, amount });
+  await using secondDevice = await openWallet({
+    account: attacker.account,
+    network: devnet.ledger,
+    store: memoryStore(),
+  });
+  const second = await prepare(secondDevice, { to: attacker.wallet.address, amount });
+  const [image] = keyImagesOf(first.signed.tx.signature);
+  const [secondKeyImage] = keyImagesOf(second.signed.tx.signature);
   expectThat(
     image !== undefined && secondKeyImage !== undefined && compareBytes(image, secondKeyImage) === 0,
     "both transactions spend the same output",
   );
-  const submitted = await attacker.wallet.submit(first);
+  const submitted = await attacker.wallet.submit(first.payment);
   const blockIndex = await confirmedByAll(devnet, submitted);
   narrator.detail(
     `the first payment is in block ${blockIndex}; the second reveals the same key image ${shortHex(secondKeyImage)}`,
   );
-  await requireRejected(narrator, devnet, second.tx, "ContainsSpentKeyImage");
+  await requireRejected(narrator, devnet, second.signed.tx, "ContainsSpentKeyImage");
 }
 
 async function inflation(

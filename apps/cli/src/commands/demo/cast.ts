@@ -8,15 +8,14 @@ import {
   devnetFogAccount,
   devnetFogAccountName,
 } from "@mobilecoin-ts/devnet";
-import { formatTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
-import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
+import { formatTokenAmount, memoryStore, type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
 import { count, expectThat, milliseconds, type Narrator, timed } from "./narrator.ts";
 
 /** An account in the demo, with its wallet. */
 export interface Actor {
   readonly name: string;
   readonly account: AccountKey;
-  readonly wallet: Wallet;
+  readonly wallet: OpenWallet;
 }
 
 /** The accounts in the demo: the network's funded accounts, and a new account that starts with no funds. */
@@ -30,15 +29,23 @@ export interface Cast {
 }
 
 export function mobOf({ wallet }: Actor): bigint {
-  return wallet.balances().get(MOB_TOKEN_ID) ?? 0n;
+  return wallet.snapshot.balance().total;
 }
 
 export function allActors({ funded, phones, newcomer }: Cast): readonly Actor[] {
   return [...funded, phones.alice, phones.bob, newcomer];
 }
 
-/** Creates the demo accounts, scans the ledger with their view keys, and prints their balances. */
-export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise<Cast> {
+/**
+ * Creates the demo accounts, scans the ledger with their view keys, and prints their balances.
+ *
+ * @param wallets Receives the open wallets, which the caller must close.
+ */
+export async function introduceCast(
+  narrator: Narrator,
+  devnet: Devnet,
+  wallets: AsyncDisposableStack,
+): Promise<Cast> {
   narrator.say(
     `Started a temporary network with Fog and ${count(devnet.plan.nodes.length, "validator")}, each with its own ledger and a simulated enclave in a worker thread.`,
   );
@@ -48,21 +55,22 @@ export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise
   const words = DEVNET_TEST_PHRASE.split(" ");
   for (let i = 0; i < words.length; i += 12) narrator.detail(words.slice(i, i + 12).join(" "));
 
-  const actor = (name: string, account: AccountKey): Actor => ({
+  const openActor = async (name: string, account: AccountKey): Promise<Actor> => ({
     name,
     account,
-    wallet: new Wallet({ account, ledger: devnet.ledger }),
+    wallet: wallets.use(await openWallet({ account, network: devnet.ledger, store: memoryStore() })),
   });
-  const funded = Array.from({ length: DEVNET_ACCOUNT_COUNT }, (_, i) =>
-    actor(devnetAccountName(i), devnetAccount(i)),
-  );
+  const funded: Actor[] = [];
+  for (let i = 0; i < DEVNET_ACCOUNT_COUNT; i++)
+    funded.push(await openActor(devnetAccountName(i), devnetAccount(i)));
   const { fog } = devnet;
   expectThat(fog !== undefined, "the network runs Fog");
-  const phone = (index: number) => actor(devnetFogAccountName(index), devnetFogAccount(index, fog.info));
-  const newcomer = actor("newcomer", AccountKey.random());
+  const openPhone = (index: number) =>
+    openActor(devnetFogAccountName(index), devnetFogAccount(index, fog.info));
+  const newcomer = await openActor("newcomer", AccountKey.random());
   const cast = {
     funded,
-    phones: { alice: phone(0), bob: phone(1) },
+    phones: { alice: await openPhone(0), bob: await openPhone(1) },
     newcomer,
     contacts: new Map([...funded, newcomer].map(({ name, wallet }) => [name, wallet.address])),
   };
@@ -70,7 +78,7 @@ export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise
   for (const one of allActors(cast)) {
     const code = encodePrintable({ kind: "publicAddress", address: one.wallet.address });
     narrator.say(
-      `${one.name.padEnd(9)} ${formatTokenAmount(mobOf(one))} in ${count(one.wallet.outputs.length, "output")}, ` +
+      `${one.name.padEnd(9)} ${formatTokenAmount(mobOf(one))} in ${count(one.wallet.snapshot.outputs.length, "output")}, ` +
         `address ${code.slice(0, 16)}… (${code.length} characters)`,
     );
   }
@@ -78,12 +86,4 @@ export async function introduceCast(narrator: Narrator, devnet: Devnet): Promise
     `Scanned ${count(devnet.store.txOutCount(), "output")} with ${count(allActors(cast).length, "view key")} in ${milliseconds(ms)}.`,
   );
   return cast;
-}
-
-/**
- * Returns a second wallet for an account, as if on another device. This wallet is unaware of the first wallet's pending
- * payments.
- */
-export function secondWallet(devnet: Devnet, { account }: Actor): Wallet {
-  return new Wallet({ account, ledger: devnet.ledger });
 }

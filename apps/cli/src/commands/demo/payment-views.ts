@@ -15,8 +15,8 @@ export function showViews(narrator: Narrator, devnet: Devnet, cast: Cast, paid: 
   showPayeeView(narrator, cast, paid);
 }
 
-function showOutsiderView(narrator: Narrator, devnet: Devnet, { payment, blockIndex, amount }: Paid): void {
-  const { prefix, signature } = payment.tx;
+function showOutsiderView(narrator: Narrator, devnet: Devnet, { signed, blockIndex, amount }: Paid): void {
+  const { prefix, signature } = signed.tx;
   narrator.say("An outsider who has the full transaction sees:");
   for (const [i, { proofs }] of prefix.inputs.entries()) {
     const members = proofs.map(({ index }) => index).sort((a, b) => Number(a - b));
@@ -60,7 +60,7 @@ function outputOf(
   matches: (output: WalletTxOut) => boolean,
   description: string,
 ): WalletTxOut {
-  const output = wallet.outputs.find(matches);
+  const output = wallet.snapshot.outputs.find(matches);
   expectThat(output !== undefined, description);
   return output;
 }
@@ -94,16 +94,16 @@ function showPayerView(narrator: Narrator, cast: Cast, paid: Paid): void {
 }
 
 function showPayeeView(narrator: Narrator, cast: Cast, paid: Paid): void {
-  const { payment, payer, payee, amount } = paid;
+  const { signed, payer, payee, amount } = paid;
   const received = outputOf(
     payee,
-    ({ txOut }) => equalBytes(txOut.publicKey, payment.outputPublicKey),
+    ({ txOut }) => equalBytes(txOut.publicKey, signed.outputPublicKey),
     "the payee finds the output",
   );
   expectThat(received.amount.value === amount, "the payee's output has the amount");
   const { memo, memoPayload, subaddressIndex } = received;
   const viewKey = payee.account.subaddressViewPrivateKey(subaddressIndex);
-  const isAuthentic = validateSenderMemo(memoPayload, payer.wallet.address, viewKey, payment.outputPublicKey);
+  const isAuthentic = validateSenderMemo(memoPayload, payer.wallet.address, viewKey, signed.outputPublicKey);
   expectThat(memo?.kind === "authenticatedSender" && isAuthentic, "the memo authenticates the payer");
   narrator.say(`${payee.name} uses the account keys to decrypt the payment:`);
   narrator.detail(`received ${formatTokenAmount(amount)} in output ${received.globalIndex}`);
@@ -113,13 +113,13 @@ function showPayeeView(narrator: Narrator, cast: Cast, paid: Paid): void {
 
   const proves = ({ txOut }: WalletTxOut, confirmation: Uint8Array) =>
     validateConfirmationNumber(confirmation, txOut.publicKey, payee.account.viewPrivateKey);
-  const tampered = Uint8Array.from(payment.confirmationNumber);
+  const tampered = Uint8Array.from(signed.confirmationNumber);
   tampered[0] = tampered[0]! ^ 1;
-  const accepted = proves(received, payment.confirmationNumber);
+  const accepted = proves(received, signed.confirmationNumber);
   const acceptedCorrupted = proves(received, tampered);
   expectThat(accepted && !acceptedCorrupted, "only the payer's confirmation number is valid");
   narrator.detail(
-    `confirmation number ${shortHex(payment.confirmationNumber)} provided by the payer: ${accepted ? "valid" : "invalid"};`,
+    `confirmation number ${shortHex(signed.confirmationNumber)} provided by the payer: ${accepted ? "valid" : "invalid"};`,
   );
   narrator.detail(
     `  with one bit flipped: ${acceptedCorrupted ? "valid" : "invalid"}. A valid number proves to the payee who created this output.`,

@@ -1,9 +1,12 @@
 import type { Devnet } from "@mobilecoin-ts/devnet";
 import {
+  createIdempotencyKey,
   formatTokenAmount,
+  type OpenWallet,
+  type Payee,
+  type Payment,
   type PreparedPayment,
   parseTokenAmount,
-  type SubmittedPayment,
 } from "@mobilecoin-ts/sdk";
 import { type BlockIndex, RING_SIZE, txCodec } from "@mobilecoin-ts/transaction";
 import { type Actor, type Cast, mobOf } from "./cast.ts";
@@ -14,7 +17,7 @@ export const LAG_LIMIT_MS = 120_000;
 
 /** A confirmed payment. */
 export interface Paid {
-  readonly payment: PreparedPayment;
+  readonly signed: PreparedPayment;
   readonly payer: Actor;
   readonly payee: Actor;
   readonly amount: bigint;
@@ -30,8 +33,19 @@ export async function showPayments(narrator: Narrator, devnet: Devnet, cast: Cas
   return outbound;
 }
 
+/** Prepares a payment, and returns it with its signed transaction. */
+export async function prepare(
+  wallet: OpenWallet,
+  payee: Payee,
+): Promise<{ payment: Payment; signed: PreparedPayment }> {
+  const payment = await wallet.prepare(payee, { idempotencyKey: createIdempotencyKey() });
+  const signed = await wallet.transaction(payment.id);
+  expectThat(signed !== undefined && "tx" in signed, "the wallet has signed the payment");
+  return { payment, signed };
+}
+
 /** Waits until every node has the payment in its ledger, so that all nodes respond consistently from then on. */
-export async function confirmedByAll(devnet: Devnet, payment: SubmittedPayment): Promise<bigint> {
+export async function confirmedByAll(devnet: Devnet, payment: Payment): Promise<bigint> {
   const blockIndex = await payment.confirmed({ pollInterval: 5 });
   await devnet.ledger.heldByAll(blockIndex, AbortSignal.timeout(LAG_LIMIT_MS));
   return blockIndex;
@@ -46,20 +60,21 @@ async function pay(
 ): Promise<Paid> {
   await Promise.all([payer.wallet.sync(), payee.wallet.sync()]);
   const before = { payer: mobOf(payer), payee: mobOf(payee) };
-  const { value: payment, ms: building } = await timed(() =>
-    payer.wallet.prepare({ to: payee.wallet.address, amount }),
+  const { value: prepared, ms: building } = await timed(() =>
+    prepare(payer.wallet, { to: payee.wallet.address, amount }),
   );
-  const { prefix } = payment.tx;
+  const { payment, signed } = prepared;
+  const { prefix } = signed.tx;
   expectThat(
     prefix.inputs.every(({ ring }) => ring.length === RING_SIZE),
     `rings have ${RING_SIZE} members`,
   );
   narrator.say(
-    `${payer.name} pays ${payee.name} ${formatTokenAmount(amount)}, fee ${formatTokenAmount(payment.fee)}`,
+    `${payer.name} pays ${payee.name} ${formatTokenAmount(amount)}, fee ${formatTokenAmount(signed.fee)}`,
   );
   narrator.detail(
     `built and signed: ${count(prefix.inputs.length, "input")} in a ring of ${prefix.inputs[0]!.ring.length}, ` +
-      `${count(prefix.outputs.length, "output")}, ${txCodec.encode(payment.tx).length} bytes: ${milliseconds(building)}`,
+      `${count(prefix.outputs.length, "output")}, ${txCodec.encode(signed.tx).length} bytes: ${milliseconds(building)}`,
   );
   const { value: submitted, ms: validating } = await timed(() => payer.wallet.submit(payment));
   const { value: blockIndex, ms: confirming } = await timed(() => confirmedByAll(devnet, submitted));
@@ -68,7 +83,7 @@ async function pay(
   );
   await payee.wallet.sync();
   expectThat(
-    mobOf(payer) === before.payer - amount - payment.fee,
+    mobOf(payer) === before.payer - amount - signed.fee,
     "the payer has paid the amount and the fee",
   );
   expectThat(mobOf(payee) === before.payee + amount, "the payee has received the amount");
@@ -76,5 +91,5 @@ async function pay(
     `balances: ${payer.name} ${formatTokenAmount(mobOf(payer))}, ${payee.name} ${formatTokenAmount(mobOf(payee))}`,
   );
   expectThat(devnet.store.latestBlock().index === blockIndex, "the payment is in the newest block");
-  return { payment, payer, payee, amount, blockIndex };
+  return { signed, payer, payee, amount, blockIndex };
 }

@@ -47,7 +47,8 @@ async function playOnTemporaryNetwork(narrator: Narrator): Promise<void> {
     // The heading comes first, because the network takes a few seconds to start.
     narrator.step("A local network and its accounts");
     await using devnet = await Devnet.start(directory, { fog: true, anyPorts: true });
-    const cast = await introduceCast(narrator, devnet);
+    await using wallets = new AsyncDisposableStack();
+    const cast = await introduceCast(narrator, devnet, wallets);
     await showFogPayment(narrator, devnet, cast);
     const paid = await showPayments(narrator, devnet, cast);
     showViews(narrator, devnet, cast, paid);

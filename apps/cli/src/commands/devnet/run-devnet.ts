@@ -20,7 +20,7 @@ import {
 } from "@mobilecoin-ts/devnet";
 import { findBasePort, listPorts, PHONE_PORT_OFFSET } from "@mobilecoin-ts/devnet/internal";
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { formatTokenAmount, Wallet } from "@mobilecoin-ts/sdk";
+import { formatTokenAmount, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { onStopSignal } from "@mobilecoin-ts/service";
 import type { BlockVersion } from "@mobilecoin-ts/transaction";
 import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
@@ -244,9 +244,9 @@ async function introduce(
   }
   const rows: string[][] = [];
   for (const [name, account] of accounts) {
-    const wallet = new Wallet({ account, ledger: devnet.ledger });
+    await using wallet = await openWallet({ account, network: devnet.ledger, store: memoryStore() });
     await wallet.sync();
-    rows.push([`  ${name}`, formatTokenAmount(wallet.balances().get(0n) ?? 0n)]);
+    rows.push([`  ${name}`, formatTokenAmount(wallet.snapshot.balance().total)]);
   }
   printTable(terminal, rows);
   printLine(terminal);

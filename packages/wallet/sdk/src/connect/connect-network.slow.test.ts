@@ -10,7 +10,6 @@ import { parseViewKeys } from "../signing/view-keys.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
-import { Wallet } from "../wallet/wallet.ts";
 import { type ConnectOptions, connectNetwork } from "./connect-network.ts";
 import type { EnclaveCheck } from "./enclave-check.ts";
 import { httpTransport } from "./http-transport.ts";
@@ -143,10 +142,10 @@ describe("the check of Fog ledger's output count", () => {
 describe("a network connection", () => {
   test("supports a wallet, and uses the same server for as long as it responds", async () => {
     await using connection = connect();
-    const wallet = new Wallet({ account, ledger: connection });
+    await using wallet = await openWallet({ account, network: connection });
     await wallet.sync();
-    expect(wallet.balances().get(0n)).toBe(12n * MOB);
-    const payment = await wallet.send({ to: account.subaddress(5n), amount: MOB / 2n });
+    expect(wallet.snapshot.balance().total).toBe(12n * MOB);
+    const payment = await wallet.pay({ to: account.subaddress(5n), amount: MOB / 2n });
     await payment.confirmed({ pollInterval: 5 });
     for (const method of ["Query", "CheckKeyImages", "ClientTxPropose"]) {
       expect([first, second].filter(({ calls }) => calls.includes(method))).toHaveLength(1);
@@ -393,11 +392,12 @@ describe("a network connection", () => {
 
     test("rejects every service and Fog report, and names the clock", async () => {
       await using connection = connect();
+      await using wallet = await openWallet({ account, network: connection });
       setClock();
       const calls = [
         ["AttestationRefused", () => connection.propose(tx)],
         ["AttestationRefused", () => connection.provenTxOuts([0n])],
-        ["AttestationRefused", () => new Wallet({ account, ledger: connection }).sync()],
+        ["AttestationRefused", () => wallet.sync()],
         ["FogKeyUnavailable", () => fogKeysFor([account.defaultSubaddress], connection, 1n, 2n)],
       ] as const;
       for (const [code, call] of calls) {

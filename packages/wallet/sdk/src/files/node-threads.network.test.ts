@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { ScannedBlock } from "../scan/scanned-block.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
-import { Wallet } from "../wallet/wallet.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
 import { nodeThreads } from "./node-threads.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
@@ -43,14 +43,14 @@ class LongLedger extends MemoryLedger {
 }
 
 test("scan threads find the same outputs as a single-threaded scan", async () => {
-  const singleThreaded = new Wallet({ account, ledger: new LongLedger() });
+  await using singleThreaded = await openWallet({ account, network: new LongLedger() });
   await singleThreaded.sync();
-  expect(singleThreaded.outputs).toHaveLength(3);
-  const multiThreaded = new Wallet({ account, ledger: new LongLedger(nodeThreads(2)) });
+  expect(singleThreaded.snapshot.outputs).toHaveLength(3);
+  await using multiThreaded = await openWallet({ account, network: new LongLedger(nodeThreads(2)) });
   const progress: bigint[] = [];
   await multiThreaded.sync({ onProgress: ({ blocks, of }) => progress.push(of - blocks) });
-  expect(multiThreaded.outputs.map(({ amount }) => amount)).toEqual(
-    singleThreaded.outputs.map(({ amount }) => amount),
+  expect(multiThreaded.snapshot.outputs.map(({ amount }) => amount)).toEqual(
+    singleThreaded.snapshot.outputs.map(({ amount }) => amount),
   );
   expect(progress.at(-1)).toBe(0n);
 });
@@ -62,16 +62,15 @@ test("concurrent scans share the threads, and an aborted scan does not disturb t
   const abort = new AbortController();
   const interrupted = new LongLedger(threads);
   interrupted.onRead = ({ index }) => index === 3n && abort.abort(new Error("enough"));
-  const wallets = [account, AccountKey.random()].map(
-    (key) => new Wallet({ account: key, ledger: new LongLedger(threads) }),
-  );
+  await using own = await openWallet({ account, network: new LongLedger(threads) });
+  await using other = await openWallet({ account: AccountKey.random(), network: new LongLedger(threads) });
+  await using aborted = await openWallet({ account, network: interrupted });
   await Promise.all([
-    expect(new Wallet({ account, ledger: interrupted }).sync({ signal: abort.signal })).rejects.toThrow(
-      "enough",
-    ),
-    ...wallets.map((wallet) => wallet.sync()),
+    expect(aborted.sync({ signal: abort.signal })).rejects.toThrow("enough"),
+    own.sync(),
+    other.sync(),
   ]);
-  expect(wallets.map(({ outputs }) => outputs.length)).toEqual([3, 0]);
+  expect([own, other].map(({ snapshot }) => snapshot.outputs.length)).toEqual([3, 0]);
   expect(new Set(posted.mock.contexts).size).toBe(2);
 });
 
@@ -79,7 +78,7 @@ test("an aborted scan stops immediately, even if the threads or the ledger are b
   const silent: ScanThreads = { count: 2, start: () => ({ ask: () => {}, terminate: () => {} }) };
   for (const hangsAt of [3n, undefined]) {
     const ledger = new LongLedger(silent);
-    const wallet = new Wallet({ account, ledger });
+    await using wallet = await openWallet({ account, network: ledger });
     const abort = new AbortController();
     ledger.onRead = ({ index }) => {
       if (index === 3n) queueMicrotask(() => abort.abort(new Error("enough")));
@@ -89,7 +88,7 @@ test("an aborted scan stops immediately, even if the threads or the ledger are b
     ledger.scanThreads = undefined;
     ledger.onRead = () => {};
     await wallet.sync();
-    expect([wallet.blockCount, wallet.outputs.length]).toEqual([12n, 3]);
+    expect([wallet.blockCount, wallet.snapshot.outputs.length]).toEqual([12n, 3]);
   }
 });
 
@@ -98,7 +97,7 @@ test("the wallet scans on its own thread if the scan threads fail", async () => 
     count: 2,
     start: ({ onFailure }) => ({ ask: () => onFailure(new Error("no threads here")), terminate: () => {} }),
   };
-  const wallet = new Wallet({ account, ledger: new LongLedger(failing) });
+  await using wallet = await openWallet({ account, network: new LongLedger(failing) });
   await wallet.sync();
-  expect(wallet.outputs).toHaveLength(3);
+  expect(wallet.snapshot.outputs).toHaveLength(3);
 });

@@ -10,7 +10,6 @@ import {
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
 import { ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
-import { Wallet } from "../wallet/wallet.ts";
 import { deriveSeriesLock, PaymentKeys } from "./model/lock.ts";
 import { createIdempotencyKey } from "./model/random-key.ts";
 import { canonicalLeg, type Leg, UNKNOWN_TERMS } from "./model/terms.ts";
@@ -41,7 +40,7 @@ test("payments and gifts have fresh hints and signatures, even if their keys are
   using audit = new RandomnessAudit();
   await (await wallet.pay({ to, amount: MOB }, { idempotencyKey: "order 1" })).confirmed(QUICKLY);
   await wallet.gifts.create(MOB, QUICKLY);
-  await new Wallet({ account: alice, ledger }).send({ to, amount: MOB });
+  await wallet.pay({ to, amount: MOB });
   const txs = listTransactions(ledger);
   expect(txs).toHaveLength(3);
   for (const { prefix, signature } of txs) claimParts(audit, signature.ringSignatures, prefix.outputs);

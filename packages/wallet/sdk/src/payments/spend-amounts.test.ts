@@ -11,7 +11,6 @@ import {
   QUICKLY,
   walletOf,
 } from "../testing/people.ts";
-import { Wallet } from "../wallet/wallet.ts";
 import type { FeeOptions } from "./model/prepared-payment.ts";
 
 const account = AccountKey.random();
@@ -87,7 +86,6 @@ test("every spend enforces maxFee", async () => {
     (limit) => wallet.gifts.cancel(gift, limit),
     (limit) => wallet.swaps.accept(offer, limit),
     (limit) => wallet.swaps.cancel(offer, limit),
-    (limit) => new Wallet({ account, ledger }).send({ to, amount: mob, ...limit }),
   ];
   for (const spend of spends) {
     const maxFee = { value: FEE - 1n, tokenId: 0n };

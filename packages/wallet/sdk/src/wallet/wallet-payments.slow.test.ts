@@ -5,7 +5,9 @@ import { beforeEach, describe, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
 import type { LedgerAccess } from "../network/ledger-access.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
-import { Wallet } from "./wallet.ts";
+import { listTransactions, readSigned } from "../testing/people.ts";
+import { openWallet } from "./open-wallet.ts";
+import type { OpenWallet } from "./opened-wallet.ts";
 
 const MOB = 10n ** 12n;
 const alice = AccountKey.random();
@@ -15,26 +17,27 @@ const payment = { to: bob.defaultSubaddress, amount: MOB };
 const quickly = { pollInterval: 1, resubmitInterval: 5 };
 
 let ledger: MemoryLedger;
-let wallet: Wallet;
+let wallet: OpenWallet;
 
-beforeEach(() => {
+beforeEach(async () => {
   ledger = new MemoryLedger();
   ledger.fund(stranger, Array<bigint>(60).fill(1n));
   ledger.fund(alice.defaultSubaddress, [3n * MOB, 3n * MOB]);
-  wallet = new Wallet({ account: alice, ledger });
+  wallet = await openWallet({ account: alice, network: ledger });
+  return () => wallet.close();
 });
 
 const inputsOf = (index: number) => keyImagesOf(ledger.proposed[index]!.signature).map(bytesToHex);
 
 async function paidToBob(): Promise<bigint[]> {
-  const payee = new Wallet({ account: bob, ledger });
+  await using payee = await openWallet({ account: bob, network: ledger });
   await payee.sync();
-  return payee.outputs.map(({ amount }) => amount.value);
+  return payee.snapshot.outputs.map(({ amount }) => amount.value);
 }
 
 describe("a payment", () => {
   test("is confirmed by its own output, not by another payment that spent its input", async () => {
-    const other = new Wallet({ account: alice, ledger });
+    await using other = await openWallet({ account: alice, network: ledger });
     const [first, second] = [
       await wallet.prepare(payment),
       await other.prepare({ ...payment, amount: 2n * MOB }),
@@ -55,10 +58,10 @@ describe("a payment", () => {
   ] as const)("is made once if %s", async (_, outcome) => {
     const reasons: unknown[] = [];
     ledger.fates.push(outcome);
-    const sent = await wallet.send(payment, { ...quickly, onRetry: (reason) => reasons.push(reason) });
+    const sent = await wallet.pay(payment, { ...quickly, onRetry: (reason) => reasons.push(reason) });
     expect(await sent.confirmed()).toBe(2n);
     expect(reasons).toEqual([expect.objectContaining({ message: "the connection was lost" })]);
-    expect(new Set(ledger.proposed).size).toBe(1);
+    expect(listTransactions(ledger)).toHaveLength(1);
     expect(await paidToBob()).toEqual([MOB]);
   });
 
@@ -73,8 +76,10 @@ describe("a payment", () => {
     expect(await (await wallet.submit(prepared)).confirmed()).toBe(2n);
     expect(ledger.proposed).toHaveLength(4);
     // The same holds for another process that resumes the payment.
-    const restarted = new Wallet({ account: alice, ledger });
-    expect(await (await restarted.submit(prepared)).confirmed()).toBe(2n);
+    await using restarted = await openWallet({ account: alice, network: ledger });
+    const { tx } = await readSigned(wallet, prepared);
+    const adopted = await restarted.adopt(prepared.id, tx, { isSent: false });
+    expect(await (await restarted.submit(adopted)).confirmed()).toBe(2n);
   });
 
   test("fails immediately and can be retried if it reached no node", async () => {
@@ -87,15 +92,15 @@ describe("a payment", () => {
         throw unreachable;
       },
     };
-    const offline = new Wallet({ account: alice, ledger: down });
-    await expect(offline.send({ ...payment, amount: 5n * MOB })).rejects.toBe(unreachable);
+    await using offline = await openWallet({ account: alice, network: down });
+    await expect(offline.pay({ ...payment, amount: 5n * MOB })).rejects.toBe(unreachable);
     await expect(offline.prepare({ ...payment, amount: 5n * MOB })).resolves.toBeDefined();
     const stop = new AbortController();
     down.propose = async () => {
       stop.abort(new Error("enough"));
       throw unreachable;
     };
-    await expect(offline.send(payment, { signal: stop.signal })).rejects.toThrow("enough");
+    await expect(offline.pay(payment, { signal: stop.signal })).rejects.toThrow("enough");
   });
 
   test("keeps its inputs reserved while its outcome is unknown", async () => {
@@ -103,7 +108,7 @@ describe("a payment", () => {
     const stop = new AbortController();
     const onRetry = () => stop.abort(new Error("enough"));
     const options = { ...quickly, signal: stop.signal, onRetry };
-    await expect(wallet.send({ ...payment, amount: 4n * MOB }, options)).rejects.toThrow("enough");
+    await expect(wallet.pay({ ...payment, amount: 4n * MOB }, options)).rejects.toThrow("enough");
     await expect(wallet.prepare(payment)).rejects.toMatchObject({ code: "InsufficientFunds" });
     for (let block = 0; block < 50; block++) ledger.append([]);
     await expect(wallet.prepare(payment)).resolves.toBeDefined();
@@ -118,7 +123,7 @@ describe("a payment", () => {
       return networkState.call(this);
     };
     const unknown = { code: "OutcomeUnknown", retryable: false, cause: closed };
-    await expect(wallet.send(payment, quickly)).rejects.toMatchObject(unknown);
+    await expect(wallet.pay(payment, quickly)).rejects.toMatchObject(unknown);
   });
 
   test("is rebuilt from the same inputs with the network's new fee, and made once", async () => {
@@ -134,11 +139,11 @@ describe("a payment", () => {
       data: { result: "TxFeeError" },
     });
     ledger.minimumFees = new Map([[0n, 1n]]);
-    const sent = await wallet.send(payment);
+    const sent = await wallet.pay(payment);
     expect(sent.fee).toBe(10n ** 9n);
     expect(await sent.confirmed()).toBe(2n);
     expect(inputsOf(2)).toEqual(inputsOf(1));
-    await expect(wallet.send({ ...payment, fee: 5n })).rejects.toMatchObject({
+    await expect(wallet.pay(payment, { fee: 5n })).rejects.toMatchObject({
       data: { result: "TxFeeError" },
     });
   });
@@ -148,43 +153,46 @@ describe("a payment", () => {
     const onRetry = () => {
       ledger.minimumFees = new Map([[0n, 10n ** 9n]]);
     };
-    const sent = await wallet.send(payment, { ...quickly, onRetry });
+    const sent = await wallet.pay(payment, { ...quickly, onRetry });
     expect(sent.fee).toBe(10n ** 9n);
     expect(inputsOf(2)).toEqual(inputsOf(0));
     expect(await sent.confirmed()).toBe(2n);
   });
 
   test("selects other inputs if another device spends them first, and reports the transaction that landed", async () => {
-    const other = new Wallet({ account: alice, ledger });
+    await using other = await openWallet({ account: alice, network: ledger });
     ledger.fates.push("forgotten");
-    const sent = await wallet.send(payment);
+    const sent = await wallet.pay(payment);
     const forgotten = sent.txHash;
-    await (await other.send(payment)).confirmed();
+    await (await other.pay(payment)).confirmed();
     expect(await sent.confirmed(quickly)).toBe(3n);
     expect(sent.txHash).not.toEqual(forgotten);
     expect(await paidToBob()).toEqual([MOB, MOB]);
-    const payee = new Wallet({ account: bob, ledger });
+    await using payee = await openWallet({ account: bob, network: ledger });
     await payee.sync();
-    expect(payee.outputs[1]!.txOut.publicKey).toEqual({ ...sent }.outputPublicKey);
+    const [paid] = await sent.outputs();
+    expect(payee.snapshot.outputs[1]!.txOut.publicKey).toEqual(paid!.publicKey);
   });
 
   test("waits for the change of other payments, but only if that would cover it", async () => {
-    const payments = [1, 2, 3].map(() => wallet.send({ ...payment, amount: 18n * 10n ** 11n }, quickly));
-    await expect(wallet.send({ ...payment, amount: 6n * MOB })).rejects.toMatchObject({
+    const payments = [1, 2, 3].map(() => wallet.pay({ ...payment, amount: 18n * 10n ** 11n }, quickly));
+    await expect(wallet.pay({ ...payment, amount: 6n * MOB })).rejects.toMatchObject({
       code: "InsufficientFunds",
     });
     const blocks = await Promise.all(payments.map(async (sent) => (await sent).confirmed()));
     expect(new Set(blocks).size).toBe(3);
-    expect(wallet.balances().get(0n)).toBe(6n * MOB - 3n * (18n * 10n ** 11n + 400_000_000n));
+    expect(wallet.snapshot.balance().total).toBe(6n * MOB - 3n * (18n * 10n ** 11n + 400_000_000n));
   });
 });
 
 describe("a payment without a key", () => {
   test("is confirmed if a node rejects it long after it has landed", async () => {
-    const sent = await wallet.send(payment, { resubmitInterval: 0 });
+    const sent = await wallet.pay(payment, { resubmitInterval: 0 });
     for (let block = 0; block < 50; block++) ledger.append([]);
     expect(await sent.confirmed(quickly)).toBe(2n);
-    expect(await (await new Wallet({ account: alice, ledger }).submit(sent)).confirmed()).toBe(2n);
+    await using other = await openWallet({ account: alice, network: ledger });
+    const adopted = await other.adopt(sent.id, (await readSigned(wallet, sent)).tx, { isSent: false });
+    expect(await (await other.submit(adopted)).confirmed()).toBe(2n);
   });
 
   test("does not invite a retry if a node forwards it and reports a transient error", async () => {
@@ -195,7 +203,7 @@ describe("a payment without a key", () => {
       return { accepted: false, result: "LedgerTxOutIndexOutOfBounds", message: "behind" };
     };
     ledger.fates.push("forgotten");
-    expect(await (await wallet.send(payment, quickly)).confirmed()).toBe(2n);
+    expect(await (await wallet.pay(payment, quickly)).confirmed()).toBe(2n);
     expect(await paidToBob()).toEqual([MOB]);
   });
 });
@@ -210,7 +218,7 @@ describe("a rejected payment without a key", () => {
       vi.spyOn(ledger, "networkState").mockRejectedValueOnce(unreachable).mockRejectedValueOnce(unreachable);
       return { accepted: false, result: "TxFeeError", message: "too low" };
     });
-    expect(await (await wallet.send(payment, quickly)).confirmed(quickly)).toBe(2n);
+    expect(await (await wallet.pay(payment, quickly)).confirmed(quickly)).toBe(2n);
     expect(await paidToBob()).toEqual([MOB]);
   });
 
@@ -221,7 +229,7 @@ describe("a rejected payment without a key", () => {
         return { accepted: false, result: "TxFeeError", message: "too low" };
       })
       .mockRejectedValueOnce(unreachable);
-    expect(await (await wallet.send(payment, quickly)).confirmed(quickly)).toBe(2n);
+    expect(await (await wallet.pay(payment, quickly)).confirmed(quickly)).toBe(2n);
   });
 
   test("fails and releases its inputs if it cannot afford a new fee", async () => {
@@ -231,16 +239,16 @@ describe("a rejected payment without a key", () => {
       return mismatch;
     });
     const everything = { ...payment, amount: 6n * MOB - 400_000_000n };
-    await expect(wallet.send(everything, quickly)).rejects.toMatchObject({
+    await expect(wallet.pay(everything, quickly)).rejects.toMatchObject({
       code: "OutcomeUnknown",
       cause: { code: "InsufficientFunds" },
     });
-    expect(await (await wallet.send(payment, quickly)).confirmed(quickly)).toBe(2n);
+    expect(await (await wallet.pay(payment, quickly)).confirmed(quickly)).toBe(2n);
   });
 
   test("is rebuilt after a long outage", async () => {
     ledger.fates.push("forgotten");
-    const sent = await wallet.send(payment, quickly);
+    const sent = await wallet.pay(payment, quickly);
     ledger.minimumFees = raisedFees;
     const rings = vi.spyOn(ledger, "provenTxOuts");
     for (let failure = 0; failure < 12; failure++) rings.mockRejectedValueOnce(unreachable);
@@ -248,10 +256,10 @@ describe("a rejected payment without a key", () => {
   });
 });
 
-test("submitting the result of send finds the transaction that replaced it", async () => {
+test("submitting the result of pay finds the transaction that replaced it", async () => {
   ledger.fates.push("forgotten");
-  const sent = await wallet.send(payment, quickly);
-  const original = { ...sent };
+  const sent = await wallet.pay(payment, quickly);
+  const original = (await wallet.payment(sent.id))!;
   ledger.minimumFees = new Map([[0n, 10n ** 9n]]);
   await sent.confirmed(quickly);
   expect(await (await wallet.submit(original, quickly)).confirmed(quickly)).toBe(2n);

@@ -9,7 +9,6 @@ import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { FEE, MOB, QUICKLY } from "../../testing/people.ts";
 import { type OpenWalletOptions, openWallet, storeSecretOf } from "../../wallet/open-wallet.ts";
 import type { OpenWallet } from "../../wallet/opened-wallet.ts";
-import { Wallet } from "../../wallet/wallet.ts";
 
 let network: MemoryFogNetwork;
 let account: AccountKey;
@@ -91,15 +90,6 @@ describe.each<Mode>(["Fog", "a ledger"])("over %s", (mode) => {
       expect((await watcher.sync()).balance().unverified).toBe(9n);
     }
   });
-});
-
-test("Wallet.store includes a subaddress that was issued over Fog after the last sync", async () => {
-  const first = new Wallet({ account, ledger: network.fog });
-  first.addressAt(7n);
-  network.fund(account.subaddress(7n), [5n]);
-  const second = new Wallet({ account, ledger: network.fog, stored: first.store()! });
-  await second.sync();
-  expect(second.balances().get(0n)).toBe(5n);
 });
 
 test("a recovery survives another tab and a session over a ledger", async () => {

@@ -2,10 +2,11 @@ import { readFileSync } from "node:fs";
 import { AccountKey } from "@mobilecoin-ts/account";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { memoryStore } from "../../store/memory-store.ts";
 import { openSource } from "../../sync/open-source.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MemoryLedger } from "../../testing/memory-ledger.ts";
-import { Wallet } from "../../wallet/wallet.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
 import { WalletState } from "./wallet-state.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
@@ -23,20 +24,25 @@ describe("a stored wallet state", () => {
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 8 }), async (steps) => {
         const ledger = new MemoryLedger();
-        const tracking = new Wallet({ account, ledger, subaddresses: indices });
-        const steady = new Wallet({ account, ledger });
-        let wallet = new Wallet({ account, ledger });
+        await using tracking = await openWallet({ account, network: ledger, subaddresses: indices });
+        await using steady = await openWallet({ account, network: ledger });
+        const store = memoryStore();
+        let wallet = await openWallet({ account, network: ledger, store });
         for (const { index, spends, reopens, looksAt } of steps) {
           ledger.fund(account.subaddress(index), [1n + index], index);
           await tracking.sync();
-          const [oldest] = tracking.outputs.filter(({ spentIn }) => spentIn === undefined);
+          const [oldest] = tracking.snapshot.outputs.filter(({ spentIn }) => spentIn === undefined);
           if (spends && oldest !== undefined) ledger.append([], [oldest.keyImage]);
           await Promise.all([steady.sync(), wallet.sync()]);
-          if (reopens) wallet = new Wallet({ account, ledger, stored: wallet.store() });
+          if (reopens) {
+            await wallet.close();
+            wallet = await openWallet({ account, network: ledger, store });
+          }
           if (looksAt !== null) for (const one of [steady, wallet]) one.addressAt(looksAt);
-          expect(wallet.outputs).toEqual(steady.outputs);
+          expect(wallet.snapshot.outputs).toEqual(steady.snapshot.outputs);
           expect(wallet.blockCount).toBe(steady.blockCount);
         }
+        await wallet.close();
       }),
       { numRuns: 10 },
     );
@@ -53,10 +59,11 @@ describe("a stored wallet state", () => {
   test("cannot resume on another network's ledger", async () => {
     const [ledger, other] = [new MemoryLedger(), new MemoryLedger()];
     for (const one of [ledger, other]) one.fund(stranger.defaultSubaddress, [1n]);
-    const wallet = new Wallet({ account, ledger });
-    await wallet.sync();
-    const mismatched = new Wallet({ account, ledger: other, stored: wallet.store() });
-    await expect(mismatched.sync()).rejects.toMatchObject({ code: "StoredState" });
+    const options = { account, subaddresses: [], gapLimit: undefined };
+    const source = openSource(ledger, { ...options, stored: undefined });
+    await source.sync({});
+    const mismatched = openSource(other, { ...options, stored: source.store() });
+    await expect(mismatched.sync({})).rejects.toMatchObject({ code: "StoredState" });
   });
 
   test("is rejected if it belongs to another account or is damaged", () => {

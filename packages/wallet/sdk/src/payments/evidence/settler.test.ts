@@ -52,15 +52,15 @@ interface Scenario extends Partial<SettleOptions> {
   readonly spends?: boolean;
 }
 
-async function openSettler({ hasStore = false } = {}) {
+async function openSettler() {
   const fixture = await openLedger();
   const { source, remote, input } = fixture;
-  const journal = new Journal(payer, hasStore ? fixture.records : undefined);
+  const journal = new Journal(payer, fixture.records);
   const sync = new AccountSync({
     account: payer,
     source,
     signer: undefined,
-    records: undefined,
+    records: fixture.records,
     clock: systemClock,
   });
   const settler = new Settler(payer, new LedgerReader(source, remote), journal, sync);
@@ -193,7 +193,7 @@ test("settleAll continues after an error, and then throws it", async () => {
 });
 
 test("a payment that was discarded during the check is paid if an equivalent build landed", async () => {
-  const { store, settle, journal, appendAndSync, input } = await openSettler({ hasStore: true });
+  const { store, settle, journal, appendAndSync, input } = await openSettler();
   const record = await store({ type: "prepared", hasLock: false });
   await journal.apply(order, { type: "discarded" });
   await appendAndSync([leg, change, { ...lock, eFogHint: unrelated.eFogHint }], [input.keyImage]);

@@ -4,8 +4,7 @@ import { f, message } from "@mobilecoin-ts/wire";
 import { beforeAll, beforeEach, expect, test, vi } from "vitest";
 import { memoryStore } from "../../store/memory-store.ts";
 import { SealedStore } from "../../store/sealed-store.ts";
-import { ledgerOfStrangers, MOB } from "../../testing/people.ts";
-import { Wallet } from "../../wallet/wallet.ts";
+import { ledgerOfStrangers, MOB, readSigned, walletOf } from "../../testing/people.ts";
 import type { PreparedPayment } from "../model/prepared-payment.ts";
 import { newAttempt } from "./attempt.ts";
 import { Journal } from "./journal.ts";
@@ -80,10 +79,11 @@ function storeVersion2(id: string, n: number, state: string) {
 beforeAll(async () => {
   const ledger = ledgerOfStrangers(15);
   ledger.fund(account.defaultSubaddress, [MOB]);
-  const payment = await new Wallet({ account, ledger }).prepare({
-    to: account.defaultSubaddress,
-    amount: 1n,
-  });
+  await using wallet = await walletOf(account, ledger);
+  const payment = await readSigned(
+    wallet,
+    await wallet.prepare({ to: account.defaultSubaddress, amount: 1n }),
+  );
   // The journal does not examine rings, and they take most of the time to decode.
   built = { ...payment, tx: { ...payment.tx, prefix: { ...payment.tx.prefix, inputs: [] } } };
 });

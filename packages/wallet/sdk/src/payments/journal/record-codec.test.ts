@@ -2,8 +2,7 @@ import { AccountKey, publicAddressCodec } from "@mobilecoin-ts/account";
 import { txCodec } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
-import { ledgerOfStrangers, MOB } from "../../testing/people.ts";
-import { Wallet } from "../../wallet/wallet.ts";
+import { ledgerOfStrangers, MOB, readSigned, walletOf } from "../../testing/people.ts";
 import type { PreparedPayment } from "../model/prepared-payment.ts";
 import { UNKNOWN_TERMS } from "../model/terms.ts";
 import { decodeHeader, decodeRecord, encodeRecord } from "./record-codec.ts";
@@ -57,7 +56,8 @@ const version1 = message<Version1>("PaymentRecord", {
 async function stored(fields: Partial<Version1>): Promise<Uint8Array> {
   const ledger = ledgerOfStrangers();
   ledger.fund(account.defaultSubaddress, [MOB]);
-  const attempts = [await new Wallet({ account, ledger }).prepare({ to, amount: 1n })];
+  await using wallet = await walletOf(account, ledger);
+  const attempts = [await readSigned(wallet, await wallet.prepare({ to, amount: 1n }))];
   const nothing = { isSent: false, refusal: undefined, paidIn: undefined, voidReason: "" };
   return version1.encode({ version: 1, id: "order-1", terms, attempts, ...nothing, ...fields });
 }

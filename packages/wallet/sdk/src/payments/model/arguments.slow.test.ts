@@ -1,7 +1,6 @@
 import { AccountError, AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
-import { Wallet } from "../../wallet/wallet.ts";
 
 const shop = AccountKey.random();
 const to = AccountKey.random().defaultSubaddress;
@@ -19,7 +18,7 @@ const untyped = (value: unknown) => value as never;
 test.each([5, "5", "5 BTC", null, -1n, { value: 5 }, { value: 5n, tokenId: 1.5 }])(
   "the amount %o is rejected everywhere",
   async (bad) => {
-    const { ledger, wallet } = await setUp();
+    const { wallet } = await setUp();
     const amount = untyped(bad);
     const calls = [
       wallet.pay({ to, amount }),
@@ -27,7 +26,6 @@ test.each([5, "5", "5 BTC", null, -1n, { value: 5 }, { value: 5n, tokenId: 1.5 }
       wallet.gifts.create(amount),
       wallet.swaps.offer(amount, { value: 1n, tokenId: 2n }),
       wallet.merge({ amount }).next(),
-      new Wallet({ account: shop, ledger }).send({ to, amount }),
     ];
     const rejection = {
       reason: { code: "InvalidPayment", message: expect.stringMatching(/12\.5 MOB|tokenId/) },

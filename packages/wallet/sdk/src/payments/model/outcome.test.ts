@@ -4,7 +4,6 @@ import { SdkError } from "../../error.ts";
 import { memoryStore } from "../../store/memory-store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
-import { Wallet } from "../../wallet/wallet.ts";
 import { packError, unpackError } from "../../worker/packed-error.ts";
 import { readOutcome } from "./outcome.ts";
 
@@ -117,11 +116,4 @@ test("invalid arguments of any spending call are unpaid", async () => {
     () => wallet.swaps.accept(new Uint8Array(3)),
   ];
   for (const call of calls) expect((await outcomeOf(call()))?.outcome).toBe("unpaid");
-});
-
-test("a wallet without a store reports the outcome without a key", async () => {
-  const wallet = new Wallet({ account: shop, ledger });
-  expect(await outcomeOf(wallet.send({ ...invoice, amount: 9n * MOB }))).toEqual({ outcome: "unpaid" });
-  ledger.fate = "rejected";
-  expect(await outcomeOf(wallet.send(invoice))).toEqual({ outcome: "unknown" });
 });

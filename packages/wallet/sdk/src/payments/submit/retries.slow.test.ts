@@ -8,7 +8,6 @@ import type { Store } from "../../store/store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
-import { Wallet } from "../../wallet/wallet.ts";
 
 const shop = AccountKey.random();
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: MOB };
@@ -279,9 +278,10 @@ test("a payment without a key has an unknown outcome if it is rejected and canno
   await expect(wallet.pay(invoice, { maxFee: FEE, ...QUICKLY })).rejects.toMatchObject(error);
 });
 
-test("Wallet does not spend an unclaimed gift", async () => {
+test("another device does not spend an unclaimed gift", async () => {
   await using wallet = await walletOf(shop, ledger, store);
   await wallet.gifts.create(3n * MOB, QUICKLY);
-  const payment = new Wallet({ account: shop, ledger }).send({ ...invoice, amount: 2n * MOB });
+  await using other = await walletOf(shop, ledger);
+  const payment = other.pay({ ...invoice, amount: 2n * MOB });
   await expect(payment).rejects.toMatchObject({ code: "InsufficientFunds" });
 });

@@ -2,7 +2,6 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
 import { expect } from "vitest";
 import { MemoryLedger } from "../../testing/memory-ledger.ts";
-import { Wallet } from "../../wallet/wallet.ts";
 import type { NativeWallet } from "../open-wallet.ts";
 
 export const MOB = 10n ** 12n;
@@ -31,9 +30,9 @@ export function fundedLedger(): MemoryLedger {
 
 /** Checks that Bob has been paid exactly `count` times and cannot be paid again, and that Alice has nothing reserved. */
 export async function expectPaid(ledger: MemoryLedger, wallet: NativeWallet, count = 1n): Promise<void> {
-  const recipient = new Wallet({ account: bob, ledger });
+  await using recipient = await openWallet({ account: bob, network: ledger });
   await recipient.sync();
-  expect(recipient.balances().get(0n) ?? 0n).toBe(count * MOB);
+  expect(recipient.snapshot.balance().total).toBe(count * MOB);
   expect(ledger.proposed.filter((tx) => ledger.refusalOf(tx) === undefined)).toEqual([]);
   const total = 6n * MOB - count * (MOB + FEE);
   expect((await wallet.sync()).balance()).toEqual({ total, spendable: total, unverified: 0n });
