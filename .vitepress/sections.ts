@@ -89,7 +89,6 @@ export const SECTIONS: readonly Section[] = [
           "docs/reference/networks.md",
           "docs/reference/react-native.md",
           "docs/reference/ledger-device.md",
-          "docs/reference/low-level-wallet.md",
         ],
       },
       {

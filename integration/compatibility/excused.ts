@@ -1,7 +1,10 @@
 /** The deliberate breaks since the previous release. Each value is the anchor of its step in docs/upgrading.md. */
 
 /** The programs that no longer work, by the path of their page or example file. */
-export const EXCUSED_PROGRAMS: Readonly<Record<string, string>> = {};
+export const EXCUSED_PROGRAMS: Readonly<Record<string, string>> = {
+  "docs/reference/low-level-wallet.md": "the-low-level-wallet",
+  "docs/reference/networks.md": "the-low-level-wallet",
+};
 
 /** The incompatible changes to the wallet service's routes, as `findOpenApiBreaks` reports them. */
 export const EXCUSED_ROUTES: Readonly<Record<string, string>> = {

@@ -27,7 +27,7 @@ import {
   unsignedPayment,
   unspentInputs,
 } from "../../apps/cli/src/commands/demo/attack-transactions.ts";
-import { prepareTransaction } from "../../testkit/prepare-transaction.ts";
+import { prepareTransaction } from "../../testkit/network/prepare-transaction.ts";
 
 const account = devnetAccount(1);
 const to = devnetAccount(2).defaultSubaddress;

@@ -25,7 +25,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { Operator, readProcedure } from "../../testkit/cli/procedure.ts";
 import { installCommand } from "../../testkit/cli/terminal.ts";
 import { hasPromtool } from "../../testkit/monitoring/observer.ts";
-import { prepareTransaction } from "../../testkit/prepare-transaction.ts";
+import { prepareTransaction } from "../../testkit/network/prepare-transaction.ts";
 import { alertsOf, healthOf } from "./validator.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));

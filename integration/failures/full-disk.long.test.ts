@@ -12,7 +12,7 @@ import { describe, expect, test } from "vitest";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import { validatorCommand } from "../../testkit/cli/validator-command.ts";
 import { hasPromtool } from "../../testkit/monitoring/observer.ts";
-import { prepareTransaction } from "../../testkit/prepare-transaction.ts";
+import { prepareTransaction } from "../../testkit/network/prepare-transaction.ts";
 import { alertsOf, diagnosisOf, planSingleNode } from "./validator.ts";
 
 const MAIN = fileURLToPath(new URL("../../apps/cli/src/main.ts", import.meta.url));

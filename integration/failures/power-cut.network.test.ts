@@ -16,7 +16,7 @@ import { NetworkAccess } from "../../packages/devnet/src/client/network-access.t
 import type { NodeHost } from "../../packages/devnet/src/nodes/node-host.ts";
 import { runNode } from "../../packages/devnet/src/nodes/run-node.ts";
 import { VoteDatabase } from "../../packages/node/consensus/src/node/votes/vote-database.ts";
-import { prepareTransaction } from "../../testkit/prepare-transaction.ts";
+import { prepareTransaction } from "../../testkit/network/prepare-transaction.ts";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
 
 /** The instant at which the first node has stored a ballot of this kind, or the block. */

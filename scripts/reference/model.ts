@@ -45,7 +45,6 @@ const RECEIVERS: Readonly<Record<string, string>> = {
   OpenWallet: "wallet",
   PageWallet: "wallet",
   ServiceClient: "service",
-  Wallet: "lowLevelWallet",
 };
 
 /** Matches the source of a type that mirrors another across a worker's boundary. Only its own members are listed. */

@@ -51,7 +51,7 @@ const SERVICE_PAGES = [
 ] as const satisfies readonly ReferencePage[];
 
 const LOW_LEVEL_PAGES = [
-  { path: "tasks/low-level.md", title: "Low-level building blocks", guide: "reference/low-level-wallet.md" },
+  { path: "tasks/low-level.md", title: "Low-level building blocks", guide: "reference/entry-points.md" },
   { path: "tasks/low-level-network.md", title: "Low-level network access", guide: "reference/networks.md" },
 ] as const satisfies readonly ReferencePage[];
 

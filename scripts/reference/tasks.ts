@@ -22,7 +22,7 @@ const EXPORT_RULES: Rules = [
   ],
   [
     "tasks/track.md",
-    /^(Found|Submitted)?Payment$|^Payment(Attempt|Output|Page|Purpose|Query|Status|Terms)|^(PaidOutput|CancelOptions|WaitOptions|VoidReason)/,
+    /^(Found)?Payment$|^Payment(Attempt|Output|Page|Purpose|Query|Status|Terms)|^(PaidOutput|CancelOptions|WaitOptions|VoidReason)/,
   ],
   [
     "tasks/send.md",

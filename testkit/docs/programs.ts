@@ -47,7 +47,7 @@ const INDEPENDENT_PAGES = [
   ...["browser", "ledger", "large-wallets", "offline-signing", "recover", "release", "testing"].map(
     (name) => `docs/sdk/${name}.md`,
   ),
-  ...["low-level-wallet", "networks", "payments", "wallets"].map((name) => `docs/reference/${name}.md`),
+  ...["networks", "payments", "wallets"].map((name) => `docs/reference/${name}.md`),
 ];
 
 /** Returns a page's code blocks whose language matches a pattern, in order. */

@@ -59,12 +59,8 @@ import { findSweep, findSweepTerms } from "./sweep-records.ts";
 export const TOMBSTONE_DISTANCE = 50n;
 
 export interface PipelineOptions extends BuildContext, PaceOptions {
-  /**
-   * The persistent storage for payments. If it is omitted, payments are kept in memory and make progress only while a
-   * caller waits for them.
-   */
-  readonly records?: WalletRecords;
-  readonly earmarks?: Earmarks;
+  readonly records: WalletRecords;
+  readonly earmarks: Earmarks;
   readonly tombstoneDistance: bigint | undefined;
   readonly knownBlockCount?: (() => bigint) | undefined;
   readonly targetOutputCount?: number | undefined;
@@ -84,23 +80,25 @@ export class Pipeline {
   readonly settler: Settler;
   readonly tracker: Tracker;
   readonly #options: PipelineOptions;
-  readonly #takeover: Takeover | undefined;
+  readonly #takeover: Takeover;
 
   constructor(options: PipelineOptions) {
-    const { account, network, sync, records, earmarks, tombstoneDistance = TOMBSTONE_DISTANCE } = options;
+    const { account, network, sync, records, tombstoneDistance = TOMBSTONE_DISTANCE } = options;
     this.#options = options;
     const journal = new Journal(account, records);
     const ledger = new LedgerReader(sync.source, network, options.clock);
     const reservations = new Reservations(journal, ledger.owned, options.softReservations === true);
-    const planner = new Planner({ ...options, ledger, reservations, earmarks, tombstoneDistance });
+    const planner = new Planner({ ...options, ledger, reservations, tombstoneDistance });
     const settler = new Settler(account, ledger, journal, sync);
     const seriesLocks = new SeriesLocks(account, ledger);
-    const drafter = new Drafter({ ...options, journal, settler, seriesLocks, planner, earmarks });
-    const tracksInBackground = records !== undefined;
-    this.tracker = new Tracker({ ...options, journal, planner, drafter, settler, tracksInBackground });
-    this.#takeover =
-      records &&
-      new Takeover({ journal, tracker: this.tracker, clock: options.clock, reload: () => this.reload() });
+    const drafter = new Drafter({ ...options, journal, settler, seriesLocks, planner });
+    this.tracker = new Tracker({ ...options, journal, planner, drafter, settler });
+    this.#takeover = new Takeover({
+      journal,
+      tracker: this.tracker,
+      clock: options.clock,
+      reload: () => this.reload(),
+    });
     this.journal = journal;
     this.ledger = ledger;
     this.planner = planner;
@@ -118,7 +116,7 @@ export class Pipeline {
   /** Loads the open payments that earlier or concurrent processes have stored, and resumes those that stay pending. */
   async reload(): Promise<void> {
     await this.journal.refresh((id) => this.tracker.find(id) !== undefined);
-    this.#takeover?.reviewAll();
+    this.#takeover.reviewAll();
   }
 
   /** Loads the open payments like `reload`, and immediately starts tracking those that are pending. */
@@ -129,7 +127,7 @@ export class Pipeline {
 
   /** Stops all background work. See `Tracker.close`. */
   async close(): Promise<void> {
-    await Promise.all([this.tracker.close(), this.#takeover?.stopped()]);
+    await Promise.all([this.tracker.close(), this.#takeover.stopped()]);
   }
 
   /**
@@ -200,7 +198,7 @@ export class Pipeline {
     }
     while (known.state.kind !== "paid") {
       // A prepared transaction is reused only if no process has offered its inputs since.
-      if (known.state.kind === "prepared") await this.#options.earmarks?.refresh();
+      if (known.state.kind === "prepared") await this.#options.earmarks.refresh();
       await this.#reloadForSending(intent.id);
       const state = await this.#send(intent.id, { intent }, waiting);
       if (!isStale(state)) return requireAccepted(state, intent.terms);

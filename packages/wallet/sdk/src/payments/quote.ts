@@ -28,7 +28,7 @@ export function createQuote({ tokenId, amount, fee, merges }: Omit<Quote, "total
 /**
  * Returns the quote for an intent.
  *
- * @throws SdkError The same errors as `Wallet.prepare`, except `WouldNeedDefragmentation`.
+ * @throws SdkError See `OpenWallet.quote`.
  */
 export async function quoteOf({ drafter, planner, ledger }: Pipeline, intent: Intent): Promise<Quote> {
   const { tokenId, amount } = intent.terms;

@@ -22,20 +22,14 @@ const sweepCodec = message<SweepRecord>("Sweep", {
   tokenId: f.uint64(4),
 });
 
-/** Returns a key's sweep record, if the wallet has a store and the store has one. */
-export async function findSweep(
-  records: WalletRecords | undefined,
-  id: string,
-): Promise<SweepRecord | undefined> {
-  const bytes = await records?.get(SWEEP, id);
+/** Returns a key's sweep record, if the store has one. */
+export async function findSweep(records: WalletRecords, id: string): Promise<SweepRecord | undefined> {
+  const bytes = await records.get(SWEEP, id);
   return bytes && sweepCodec.decode(bytes);
 }
 
 /** Returns the terms of a sweep's payment, if the key has a sweep record that states them. */
-export async function findSweepTerms(
-  records: WalletRecords | undefined,
-  id: string,
-): Promise<PaymentTerms | undefined> {
+export async function findSweepTerms(records: WalletRecords, id: string): Promise<PaymentTerms | undefined> {
   const sweep = await findSweep(records, id);
   if (sweep?.recipient === undefined) return undefined;
   return {

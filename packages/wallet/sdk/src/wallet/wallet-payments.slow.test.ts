@@ -93,7 +93,11 @@ describe("a payment", () => {
       },
     };
     await using offline = await openWallet({ account: alice, network: down });
-    await expect(offline.pay({ ...payment, amount: 5n * MOB })).rejects.toBe(unreachable);
+    await expect(offline.pay({ ...payment, amount: 5n * MOB })).rejects.toMatchObject({
+      code: "NodeUnavailable",
+      retryable: true,
+      data: { taken: "no", outcome: "unpaid" },
+    });
     await expect(offline.prepare({ ...payment, amount: 5n * MOB })).resolves.toBeDefined();
     const stop = new AbortController();
     down.propose = async () => {

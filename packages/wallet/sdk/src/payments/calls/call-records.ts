@@ -82,12 +82,9 @@ const callCodec = message<
   isReused: f.bool(6),
 });
 
-/** Returns a key's call record, if the wallet has a store and the store has one. */
-export async function findCallRecord(
-  records: WalletRecords | undefined,
-  id: string,
-): Promise<CallRecord | undefined> {
-  return decodeCall(await records?.get(CALL, id));
+/** Returns a key's call record, if the store has one. */
+export async function findCallRecord(records: WalletRecords, id: string): Promise<CallRecord | undefined> {
+  return decodeCall(await records.get(CALL, id));
 }
 
 /** Yields every call record. The records do not contain their keys. */

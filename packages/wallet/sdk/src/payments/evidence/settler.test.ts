@@ -2,7 +2,9 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { expect, test, vi } from "vitest";
+import { BlockWatcher } from "../../network/block-watcher.ts";
 import { AccountSync } from "../../sync/account-sync.ts";
+import { LedgerBinding } from "../../sync/binding/ledger-binding.ts";
 import { createAttempt, createTx, createUnsignedAttempt } from "../../testing/attempts.ts";
 import {
   changeAddress,
@@ -54,13 +56,21 @@ interface Scenario extends Partial<SettleOptions> {
 
 async function openSettler() {
   const fixture = await openLedger();
-  const { source, remote, input } = fixture;
-  const journal = new Journal(payer, fixture.records);
+  const { source, records, remote, input } = fixture;
+  const journal = new Journal(payer, records);
   const sync = new AccountSync({
     account: payer,
     source,
     signer: undefined,
-    records: fixture.records,
+    records,
+    binding: new LedgerBinding({
+      records,
+      network: remote,
+      reverts: undefined,
+      rebinds: false,
+      landmark: () => undefined,
+    }),
+    blocks: new BlockWatcher([], systemClock),
     clock: systemClock,
   });
   const settler = new Settler(payer, new LedgerReader(source, remote), journal, sync);
@@ -147,14 +157,19 @@ test("an unsigned payment fails if its input is spent", async () => {
   expect(await settle(record)).toBe("inputSpent");
 });
 
-test("a paid key is attributed to an attempt that was stored during the check", async () => {
-  const { store, settle, appendAndSync, input } = await openSettler();
-  const unstored = newRecord(order, 0n);
-  await appendAndSync(all, [input.keyImage]);
-  expect(await settle(unstored)).toBe("paid by equivalent: payee");
-  await store();
-  expect(await settle(unstored)).toBe("paid by own: payee change lock");
-});
+test.each([
+  [false, "paid by equivalent: payee"],
+  [true, "paid by own: payee change lock"],
+])(
+  "a paid key is attributed to an attempt only if it was stored during the check: %s",
+  async (isStored, expected) => {
+    const { store, settle, appendAndSync, input } = await openSettler();
+    const unstored = newRecord(order, 0n);
+    await appendAndSync(all, [input.keyImage]);
+    if (isStored) await store();
+    expect(await settle(unstored)).toBe(expected);
+  },
+);
 
 test.each([
   [13, false, false],
@@ -203,7 +218,7 @@ test("a payment that was discarded during the check is paid if an equivalent bui
 test("a transaction is confirmed even if an unsigned one has replaced it", async () => {
   const { store, settle, journal, appendAndSync, input } = await openSettler();
   await store();
-  const attempt = createUnsignedAttempt("newer", all, [input.txOut.publicKey]);
+  const attempt = createUnsignedAttempt("11".repeat(32), all, [input.txOut.publicKey]);
   const record = await journal.apply(order, {
     type: "prepared",
     terms: payTerms,

@@ -37,7 +37,7 @@ const now = () => BigInt(Math.floor(wallClock.now()));
  * and notifies subscribers. Asynchronous methods propagate errors from the store.
  */
 export class Journal {
-  readonly #store: JournalStore | undefined;
+  readonly #store: JournalStore;
   readonly #open = new Map<string, PaymentRecord>();
   /**
    * Maps the latest payments that ended unpaid to their last known revisions. They are tracked because a retry
@@ -48,9 +48,8 @@ export class Journal {
   /** The queue that serializes operations. It keeps a slow read from overwriting a later write in `#open`. */
   readonly #queue = new TaskQueue();
 
-  /** Creates a journal. Without `records`, open payments exist only in memory and finished ones are forgotten. */
-  constructor(account: AccountKeys, records: WalletRecords | undefined) {
-    this.#store = records && new JournalStore(account, records, now, this.#open);
+  constructor(account: AccountKeys, records: WalletRecords) {
+    this.#store = new JournalStore(account, records, now, this.#open);
   }
 
   /** The last known state of each open payment in this process, by id. */
@@ -79,7 +78,7 @@ export class Journal {
    */
   async findByKeys(keys: readonly Uint8Array[]): Promise<readonly (readonly KeyMatch[])[]> {
     const wanted = keys.map((key) => bytesToHex(key));
-    const ids = new Set(await this.#store?.keys.findIds(keys));
+    const ids = new Set(await this.#store.keys.findIds(keys));
     // An open payment whose record contains its transactions may be neither indexed nor listed.
     for (const record of this.#open.values()) {
       const matches = matchKeys(record);
@@ -114,7 +113,7 @@ export class Journal {
     if (current !== undefined || attemptId === undefined) return current?.built;
     const attempt = record.allAttempts.find(isWanted);
     if (attempt !== undefined)
-      return attempt.isDeleted ? undefined : this.#store?.readTransaction(id, attemptId);
+      return attempt.isDeleted ? undefined : this.#store.readTransaction(id, attemptId);
     throw new SdkError(
       "UnknownPayment",
       "the payment has no attempt with this id; use an id from `payment.attempts`",
@@ -145,8 +144,7 @@ export class Journal {
   /** Loads the payments that other processes have opened or changed, except those for which `skip` returns true. */
   refresh(skip: (id: string) => boolean): Promise<void> {
     return this.#queue.run(async () => {
-      const index = this.#store?.index;
-      if (index === undefined) return;
+      const { index } = this.#store;
       const ids = new Set([...(await index.openIds()), ...this.#open.keys()].filter((id) => !skip(id)));
       const closed = new Map<string, PaymentSummary | undefined>();
       const load = async (id: string) => {
@@ -160,28 +158,28 @@ export class Journal {
   }
 
   /** See `JournalIndex.announce`. */
-  async announce(id: string): Promise<void> {
-    await this.#store?.index.announce(id);
+  announce(id: string): Promise<void> {
+    return this.#store.index.announce(id);
   }
 
   /** See `JournalIndex.listChanged`. */
-  async listChanged(position: number | undefined): Promise<ChangedPayments> {
-    return (await this.#store?.index.listChanged(position)) ?? { position: 0, ids: [] };
+  listChanged(position: number | undefined): Promise<ChangedPayments> {
+    return this.#store.index.listChanged(position);
   }
 
   /** Returns the position in `list` that follows every payment stored so far. */
   async count(): Promise<number> {
-    await this.#store?.index.listOpen();
-    return (await this.#store?.index.count()) ?? 0;
+    await this.#store.index.listOpen();
+    return this.#store.index.count();
   }
 
   /** Returns up to `limit` payments starting at position `start`, and the position at which the next page starts. */
   async list(start: number, limit: number): Promise<{ records: readonly PaymentSummary[]; next: number }> {
-    await this.#store?.index.listOpen();
+    await this.#store.index.listOpen();
     const records: PaymentSummary[] = [];
     for (let next = start; ; ) {
-      const ids = records.length < limit ? await this.#store?.index.ids(next, limit - records.length) : [];
-      if (ids === undefined || ids.length === 0) return { records, next };
+      const ids = records.length < limit ? await this.#store.index.ids(next, limit - records.length) : [];
+      if (ids.length === 0) return { records, next };
       next += ids.length;
       records.push(...(await this.#loadSummaries(ids)));
     }
@@ -200,7 +198,7 @@ export class Journal {
       signal?.throwIfAborted();
       return this.#loadSummaries(wanted);
     };
-    const found = [...((await this.#store?.index.findRecent(recency, read)) ?? []), ...(await read(ids))];
+    const found = [...(await this.#store.index.findRecent(recency, read)), ...(await read(ids))];
     const unique = new Map(found.map((record) => [record.id, record]));
     return [...unique.values()].sort((a, b) => Number(a.createdAt - b.createdAt) || (a.id < b.id ? -1 : 1));
   }
@@ -223,18 +221,17 @@ export class Journal {
     return this.#queue.run(async () => {
       const previous = this.#open.get(id);
       let stored: PaymentRecord | undefined;
-      const record =
-        (await this.#store?.update(id, (current) => {
-          stored = current;
-          return change(current);
-        })) ?? change(undefined);
+      const record = await this.#store.update(id, (current) => {
+        stored = current;
+        return change(current);
+      });
       this.#remember(record, record.revision !== (stored ?? previous)?.revision);
       return record;
     });
   }
 
   #peek(id: string): Promise<PaymentSummary | undefined> {
-    return this.#queue.run(async () => (await this.#store?.readSummary(id)) ?? this.#open.get(id));
+    return this.#queue.run(async () => (await this.#store.readSummary(id)) ?? this.#open.get(id));
   }
 
   async #loadSummaries(ids: readonly string[]): Promise<readonly PaymentSummary[]> {
@@ -244,7 +241,7 @@ export class Journal {
 
   async #loadSummary(id: string): Promise<PaymentSummary | undefined> {
     if (this.#open.has(id)) return this.#load(id);
-    const summary = omitNew(await this.#store?.readSummary(id));
+    const summary = omitNew(await this.#store.readSummary(id));
     // Listeners receive a changed payment with its transactions.
     return summary !== undefined && this.#hasChanged(summary) ? this.#load(id) : summary;
   }
@@ -259,7 +256,7 @@ export class Journal {
   }
 
   async #loadRecord(id: string): Promise<PaymentRecord | undefined> {
-    const record = this.#store === undefined ? this.#open.get(id) : await this.#store.read(id);
+    const record = await this.#store.read(id);
     // If the stored record was damaged, the copy in memory is all that is left of an open payment.
     if (record === undefined) return this.#open.get(id);
     this.#remember(record, false);
@@ -272,8 +269,7 @@ export class Journal {
     if (!isWritten && !this.#hasChanged(record)) return;
     if (isOpen(record)) this.#open.set(record.id, record);
     else this.#open.delete(record.id);
-    if (this.#store === undefined || isOpen(record) || record.state.kind === "paid")
-      this.#unpaid.delete(record.id);
+    if (isOpen(record) || record.state.kind === "paid") this.#unpaid.delete(record.id);
     else this.#unpaid.set(record.id, record.revision);
     const [oldest] = this.#unpaid.keys();
     if (oldest !== undefined && this.#unpaid.size > MAX_UNPAID) this.#unpaid.delete(oldest);

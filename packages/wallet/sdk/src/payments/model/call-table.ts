@@ -128,13 +128,6 @@ const spendingOutput = (parameter: string, ...options: FieldName[]): Call => ({
   harmless: ["idempotencyKey"],
 });
 
-const LOW_LEVEL: Call = {
-  parameters: ["payment", "options"],
-  fields: [...PAYEE_FIELDS, "fee", "maxFee"],
-  options: WAITING,
-  advice: "use a wallet from `openWallet` instead",
-};
-
 export const CALLS = {
   pay: PAY,
   quote: PREVIEW,
@@ -214,9 +207,6 @@ export const CALLS = {
     fields: ["to", "amount", "note"],
     harmless: ["idempotencyKey"],
   },
-  "Wallet.prepare": { ...LOW_LEVEL, parameters: ["payment"], options: [], isPreview: true },
-  "Wallet.send": LOW_LEVEL,
-  "Wallet.submit": { parameters: ["payment", "options"], options: WAITING },
 } as const satisfies Record<string, Call>;
 
 export type CallName = keyof typeof CALLS;

@@ -1,4 +1,3 @@
-import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type { AmountLike } from "./arguments.ts";
 
@@ -9,17 +8,6 @@ export interface FeeOptions {
    * throws `FeeTooHigh`. The limit also applies if the transaction is rebuilt because the network's fee has changed.
    */
   readonly maxFee?: AmountLike;
-}
-
-export interface PaymentOptions extends FeeOptions {
-  readonly to: PublicAddress;
-  /** The amount to pay, either in smallest units or as a value with a token id. */
-  readonly amount: AmountLike;
-  readonly tokenId?: bigint;
-  /** The id of the payment request that is being paid. It is sent to the recipient in a memo. */
-  readonly paymentRequestId?: bigint;
-  /** The fee, in the payment's token. It defaults to the network's minimum, and must not be lower. */
-  readonly fee?: AmountLike;
 }
 
 /** A payment that is built and signed, but not yet proposed. */
@@ -36,20 +24,6 @@ export interface PreparedPayment {
   readonly outputPublicKey: Uint8Array;
   /** The 32-byte confirmation number, which proves to the recipient that the sender made the payment. */
   readonly confirmationNumber: Uint8Array;
-}
-
-/**
- * A payment that a node has accepted. If its transaction is rebuilt, `confirmed` updates these fields to match the
- * transaction in the ledger.
- */
-export interface SubmittedPayment extends PreparedPayment {
-  /**
-   * Waits until a block contains all of the payment's outputs, and returns the index of that block.
-   *
-   * @throws SdkError `SpentByAnotherPayment` or `TombstonePassed` if the payment can never land and can be retried;
-   * `OutcomeUnknown` if the ledger cannot be read. Throws the signal's reason if it is aborted.
-   */
-  readonly confirmed: (options?: WaitOptions) => Promise<bigint>;
 }
 
 export interface SubmitOptions extends WaitOptions {

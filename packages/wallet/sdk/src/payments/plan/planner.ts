@@ -57,7 +57,7 @@ export interface PlannerOptions {
   readonly network: PaymentAccess;
   readonly ledger: LedgerReader;
   readonly reservations: Reservations;
-  readonly earmarks: Earmarks | undefined;
+  readonly earmarks: Earmarks;
   readonly random: RandomBytes;
   readonly tombstoneDistance: bigint;
   readonly knownBlockCount?: (() => bigint) | undefined;
@@ -109,7 +109,7 @@ export class Planner {
   isReserved(output: WalletTxOut, id?: string): boolean {
     const { reservations, earmarks } = this.#options;
     const holder = reservations.holderOf(output);
-    return (holder !== undefined && !isSameOrCancels(id, holder.id)) || earmarks?.has(output) === true;
+    return (holder !== undefined && !isSameOrCancels(id, holder.id)) || earmarks.has(output);
   }
 
   /** Returns the outputs that coin selection may use, oldest first. */
@@ -131,7 +131,7 @@ export class Planner {
     if (SWEEPS.includes(terms.purpose)) return false;
     return inputs.some((input) => {
       const output = "keyImage" in input ? ledger.owned.findUnspent(input.keyImage) : undefined;
-      return output !== undefined && (earmarks?.has(output) || this.#isHeldOffline(output, id));
+      return output !== undefined && (earmarks.has(output) || this.#isHeldOffline(output, id));
     });
   }
 
@@ -158,14 +158,14 @@ export class Planner {
     const { offerTombstone } = attempt;
     // If it is unknown which offer the payment cancels, its input may be reserved for that very offer.
     if (record.terms.purpose === "cancelSwap" && offerTombstone === undefined) return false;
-    await earmarks?.refresh();
+    await earmarks.refresh();
     await owned.load(attempt.inputs);
     const inputs = spentKeyImages(attempt.built, owned).flatMap(
       (keyImage) => owned.findUnspent(keyImage) ?? [],
     );
     if (inputs.some((input) => this.#isHeldOffline(input, record.id, attempt.outputs))) return true;
     // A gift is reserved from its creation, so an adopted transaction that spends one does so deliberately.
-    return inputs.some((input) => !isGift(input) && earmarks?.has(input, offerTombstone));
+    return inputs.some((input) => !isGift(input) && earmarks.has(input, offerTombstone));
   }
 
   /** Returns the id of another pending payment that has reserved one of these outputs. */
@@ -225,7 +225,7 @@ export class Planner {
     const { ledger, earmarks } = this.#options;
     const unspent = ledger.owned
       .unspent(terms.tokenId)
-      .filter((out) => isSelectable(out) && !earmarks?.has(out));
+      .filter((out) => isSelectable(out) && !earmarks.has(out));
     return sumOf(unspent) < terms.amount ? [] : unspent;
   }
 

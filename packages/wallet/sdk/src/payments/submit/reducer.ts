@@ -170,8 +170,7 @@ function obtainTransaction(
 
 function applyDraft(state: SubmissionState, draft: Draft): SubmissionState {
   if ("blocker" in draft) return state;
-  // Keep the final record if the journal reported the outcome while the draft was being built. A journal without a
-  // store forgets a payment once it has ended.
+  // Keep the final record if the journal reported the outcome while the draft was being built.
   const next = hasEnded(state) ? state : { ...state, record: draft.record };
   const { network } = draft;
   return network === undefined ? next : { ...next, hasBuilt: true, builds: { ...state.builds, network } };

@@ -21,8 +21,6 @@ const UNREADABLE_PAUSE_MS = 5_000;
 
 export interface TrackerOptions extends SubmissionContext, PaceOptions {
   readonly random: RandomBytes;
-  /** Whether submissions continue in the background when no caller is waiting. If true, the owner must call `close`. */
-  readonly tracksInBackground: boolean;
 }
 
 /** A call that sends a payment. Its terms are undefined if it sends a stored transaction. */
@@ -64,7 +62,7 @@ export class Tracker {
         await abortable(options.settler.settle(record, { canRebuild: true }), this.closing);
       },
     );
-    if (options.tracksInBackground) this.leases.watch(this.closing);
+    this.leases.watch(this.closing);
     options.journal.subscribe((record) => {
       const submission = this.#submissions.get(record.id);
       submission?.update(record);
@@ -283,7 +281,7 @@ export class Tracker {
   }
 
   #track(submission: Submission): void {
-    if (!this.#options.tracksInBackground || this.#background.has(submission)) return;
+    if (this.#background.has(submission)) return;
     const { closing: signal } = this;
     const onRetry = (reason: unknown) => {
       for (const waiter of this.#listWaiters(submission.id)) waiter.onRetry?.(reason);

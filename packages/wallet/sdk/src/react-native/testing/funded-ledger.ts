@@ -2,6 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
 import { expect } from "vitest";
 import { MemoryLedger } from "../../testing/memory-ledger.ts";
+import { openWallet } from "../../wallet/open-wallet.ts";
 import type { NativeWallet } from "../open-wallet.ts";
 
 export const MOB = 10n ** 12n;

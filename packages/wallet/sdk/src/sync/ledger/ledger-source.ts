@@ -218,8 +218,8 @@ export class LedgerSource implements AccountSource {
   }
 
   /**
-   * Checks that the state was synced from this ledger. This is needed for a state that has no `LedgerBinding`, such as
-   * the result of `Wallet.store()`, and for a fork that has the same origin block.
+   * Checks that the state was synced from this ledger. This is needed for a store that has no `LedgerBinding` yet, and
+   * for a fork that has the same origin block.
    */
   async #requireSameLedger({ blockCount }: LedgerHeights): Promise<void> {
     if (this.#isLedgerChecked) return;
