@@ -1,12 +1,7 @@
 /** The query for ingest servers whose failure needs no page, because another server is scanning with their key. */
 import { CHAIN_METRICS } from "@mobilecoin-ts/service/internal";
 import { FAILED_PARTS, PARTS } from "../../apps/cli/src/health/fog-parts.ts";
-import {
-  ACTIVE_HOLDERS,
-  KEY,
-  KEY_HELD_METRIC,
-  TAKEOVER_METRIC,
-} from "../../apps/cli/src/health/ingest-backups.ts";
+import { ACTIVE_HOLDERS, KEY, KEY_HELD_METRIC } from "../../apps/cli/src/health/ingest-backups.ts";
 import { formatSelection } from "../../apps/cli/src/health/query.ts";
 import { TARGET } from "./targets.ts";
 
@@ -26,8 +21,6 @@ const OTHER_ROLES = [
 const COVERED_SERVERS = [
   `${recall(KEY_HELD_METRIC)} == 1`,
   `and on (${KEY.join(", ")}) (${ACTIVE_HOLDERS.promql})`,
-  // Up to release 0.7, a server lacks this metric and always pages.
-  `and on (${TARGET}) ${recall(TAKEOVER_METRIC)}`,
   `unless on (${TARGET}) (up == 1 or ${OTHER_ROLES})`,
 ].join(" ");
 

@@ -13,3 +13,10 @@ export const EXCUSED_ROUTES: Readonly<Record<string, string>> = {
   "POST /keys/change body.settings.scopes: lower maxItems": "wallet-services",
   "POST /keys/change body.settings.allowed_addresses: lower maxItems": "wallet-services",
 };
+
+/** The CLI's removed commands and options, as lines of the release's `flags.txt`. */
+export const EXCUSED_FLAGS: Readonly<Record<string, string>> = {
+  "ledger convert: --format-version": "validators",
+  "fog-view: --enclaves": "separate-fog-servers",
+  "fog-ledger: --enclaves": "separate-fog-servers",
+};

@@ -3,9 +3,10 @@ import { join } from "node:path";
 import { Writable } from "node:stream";
 import { expect, test } from "vitest";
 import { runWords } from "../../apps/cli/src/program.ts";
+import { EXCUSED_FLAGS } from "./excused.ts";
 import { PREVIOUS_RELEASE } from "./released.ts";
 
-test("the help lists every command and option of the previous release", async () => {
+test("the help lists every command and option of the previous release, unless an upgrade step excuses it", async () => {
   const lines = readFileSync(join(PREVIOUS_RELEASE, "flags.txt"), "utf8")
     .split("\n")
     .filter((line) => line !== "");
@@ -25,7 +26,9 @@ test("the help lists every command and option of the previous release", async ()
       ...options.filter((option) => !isOffered(help, option)).map((option) => `${command}: ${option}`),
     );
   }
-  expect(lost).toEqual([]);
+  expect(lost.toSorted(), "see docs/releases.md#compatibility-policy").toEqual(
+    Object.keys(EXCUSED_FLAGS).toSorted(),
+  );
 });
 
 function isOffered(help: string, option: string): boolean {

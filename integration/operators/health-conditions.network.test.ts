@@ -15,7 +15,6 @@ import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import {
   listHostMetrics,
   listIngestMetrics,
-  listOlderIngestMetrics,
   listRotatingHostMetrics,
 } from "../../testkit/monitoring/ingest-metrics.ts";
 import { AlertObserver, hasPromtool } from "../../testkit/monitoring/observer.ts";
@@ -161,12 +160,6 @@ const BOUNDARIES: readonly Boundary[] = [
     "one ready backup is enough",
     cluster("active", "ledger"),
     cluster("active", "ledger", "none"),
-  ],
-  [
-    "NoIngestBackup",
-    "a mixed cluster",
-    [listOlderIngestMetrics({ "01": "active" }), ...cluster("activeHasNoLease")],
-    [...cluster("active", "ledger"), listOlderIngestMetrics({ "01": "none" })],
   ],
   atLimit("NoIngressKeyIsPublished", "a retired key", 1, (n) => [
     [`fog_ingest_publishable_keys{server="a"} ${n}`],

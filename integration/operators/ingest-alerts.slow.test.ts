@@ -4,7 +4,6 @@ import { describe, expect, test } from "vitest";
 import {
   listHostMetrics,
   listIngestMetrics,
-  listOlderIngestMetrics,
   listRotatingHostMetrics,
 } from "../../testkit/monitoring/ingest-metrics.ts";
 import { hasPromtool } from "../../testkit/monitoring/observer.ts";
@@ -28,7 +27,6 @@ const change = (before: State, after: State, labels = ""): Target => [
 const cycle = (...states: State[]): Target => [(minute) => states[minute % states.length]!];
 
 const ingest = (reason: string) => listIngestMetrics({ "01": reason });
-const older = (reason: string) => listOlderIngestMetrics({ "01": reason });
 const outgoing = (reason: string) => listIngestMetrics({ "01": reason, "02": "noKey" });
 const incoming = (reason: string) => listIngestMetrics({ "01": "noKey", "02": reason });
 
@@ -83,7 +81,6 @@ describe.skipIf(!hasPromtool())("ingest alerts", () => {
       [warning],
     ],
     ["a healthy rotation", [stay(outgoing("active")), stay(outgoing("none")), ...NEW_CLUSTER], []],
-    ["a healthy cluster of release 0.7", [stay(older("active")), stay(older("none"))], []],
   ])("%s", expectAlerts);
 
   describe.for([
@@ -122,7 +119,6 @@ describe.skipIf(!hasPromtool())("ingest alerts", () => {
       ],
       ["with its sidecar", [failed, SUCCESSOR, failSidecar("host0")], [warning]],
       ["with its successor's sidecar", [failed, SUCCESSOR, failSidecar("host1")], [page, warning]],
-      ["on release 0.7", [change(older("active"), dead), SUCCESSOR], [page, warning]],
     ])("%s", expectAlerts);
   });
 

@@ -3,7 +3,6 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exportArchive, LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { convertLedger } from "@mobilecoin-ts/ledger-store/internal";
 import { expect, onTestFinished, test } from "vitest";
 import { createEraChain, writeLedger } from "../../packages/node/ledger-store/src/testing/era-chain.ts";
 import { findRelease } from "../../scripts/release/releases.ts";
@@ -40,7 +39,5 @@ test("release 0.5 rejects a version 2 ledger, and shares version 1 with this rel
   expect(runReleased("import", at("old"), at("archive"), "--blocks", "5")).toContain("5 blocks appended");
   await writeLedger(at("old"), 2, chain.slice(5, 10));
   expect(runReleased("import", at("old"), at("archive"))).toContain("2 blocks appended");
-  await convertLedger(at("new"), at("rollback"), { format: 1 });
-  for (const name of ["old", "rollback"])
-    expect(runReleased("verify", at(name), "--threads", "1")).toContain("8 metadata signatures are valid");
+  expect(runReleased("verify", at("old"), "--threads", "1")).toContain("8 metadata signatures are valid");
 });

@@ -20,7 +20,6 @@ const COMMENTS_AND_IMPORTS = /^\s*(\/\*|\*|\/\/).*|^(import|export) \{[^}]*\} fr
 const PERMITTED: Readonly<Record<string, number>> = {
   // Clock definitions and defaults.
   "packages/base/runtime/src/clock.ts": 5,
-  "packages/node/consensus/src/node/clock.ts": 3,
   "packages/wallet/service/src/guard/guard.ts": 1,
   "packages/wallet/service/src/operations/startup/open-guarded.ts": 1,
 

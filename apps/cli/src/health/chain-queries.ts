@@ -1,4 +1,4 @@
-/** The queries that compare servers with the chain. Servers of release 0.6 and of the reference have no `chain_` metrics. */
+/** The queries that compare servers with the chain. The reference's servers have no `chain_` metrics. */
 import { CHAIN_METRICS, type ChainRole } from "@mobilecoin-ts/service/internal";
 import { Query } from "./query.ts";
 
@@ -65,8 +65,8 @@ export function findLaggingInRange(limit: number, ...roles: ChainRole[]): Query 
   return findBehind(served, limit, remaining.apply("<", lag).or(lag));
 }
 
-/** Drops the servers that report `chain_` metrics from a query over older metrics. */
-export function keepOlderServers(query: Query): Query {
+/** Drops the servers that report `chain_` metrics from a query over the reference's metrics. */
+export function keepReferenceServers(query: Query): Query {
   return query.unless(selectFact("servedBlocks"), SERVER);
 }
 

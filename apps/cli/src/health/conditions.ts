@@ -10,7 +10,7 @@ import {
   findBehindTarget,
   findLagging,
   findLaggingInRange,
-  keepOlderServers,
+  keepReferenceServers,
   LEDGER_BLOCKS,
   measureDistance,
   NETWORK,
@@ -65,7 +65,7 @@ export const REPORT_RESERVE = { blocks: 5, whileCurrent: 2, currentLag: 2 } as c
 const STARTUP_REASONS = ["starting", "firstSync", "loading"];
 /** The reasons that `FogStoreIsFull` and `LastBlockRangeHasEnded` report. */
 const REASONS_WITH_ALERTS = ["loadingStopped", "rangeEnded"];
-/** The roles whose readiness has a dedicated alert, which also works for older servers. */
+/** The roles whose readiness has a dedicated alert, which also works for the reference's servers. */
 const ROLES_WITH_ALERTS = ["validator", "ledger-sync", "wallet-service"];
 
 const WAIT_OR_READ_LOG = "if the server has just started, wait for it to catch up; otherwise read its log";
@@ -114,7 +114,11 @@ const DECLARATIONS = {
   NodeIsBehind: {
     query: findLagging(MAX_LAG, "validator")
       .or(findOwnLag("networkBlocks", "validator"))
-      .or(keepOlderServers(findBehind(slot, MAX_LAG, slot.maxBy(...NETWORK).applyToEach("-", slot, NETWORK))))
+      .or(
+        keepReferenceServers(
+          findBehind(slot, MAX_LAG, slot.maxBy(...NETWORK).applyToEach("-", slot, NETWORK)),
+        ),
+      )
       .unless(forked, SERVER),
     lasting: "5m",
     severity: "warning",
@@ -213,10 +217,9 @@ const DECLARATIONS = {
   },
   ViewIsStuck: {
     query: findLaggingInRange(MAX_LAG, "fog-view", "fog-view-router").or(
-      keepOlderServers(findBehind(selectGauge("fog_view", "highest_processed_block_count"), MAX_LAG)).unless(
-        selectGauge("fog_view", "range_is_complete").apply("==", 1),
-        SERVER,
-      ),
+      keepReferenceServers(
+        findBehind(selectGauge("fog_view", "highest_processed_block_count"), MAX_LAG),
+      ).unless(selectGauge("fog_view", "range_is_complete").apply("==", 1), SERVER),
     ),
     lasting: "2m",
     severity: "critical",
@@ -262,7 +265,7 @@ const DECLARATIONS = {
   },
   ArchiveIsBehind: {
     query: findOwnLag("sourceBlocks", "distribution").or(
-      keepOlderServers(
+      keepReferenceServers(
         findBehindTarget(selectGauge("ledger_distribution", "published_blocks"), MAX_LAG, LEDGER_BLOCKS),
       ),
     ),

@@ -55,25 +55,22 @@ const isIdle = selectGauge("fog_ingest", "mode_is_idle");
 export const ACTIVE_HOLDERS = holders.and(selectGauge("fog_ingest", "mode_is_active").apply("==", 1), SERVER);
 
 /**
- * The number of servers that hold each key. Servers of release 0.3 and of the reference do not report their key, so the
+ * The number of servers that hold each key. The reference's servers do not report their key, so the
  * result is empty while one of them is running.
  */
 export const HOLDER_COUNTS = keyHeld
   .sumBy(...KEY)
   .unless(selectGauge("fog_ingest", "mode").unless(keyHeld, SERVER), NETWORK);
 
-/** Up to release 0.7, a server does not report whether it could take over, so holding the key is enough. */
-const olderBackups = holders.unless(canTakeOver, SERVER).unless(ACTIVE_HOLDERS);
-
 /** The servers that could take over now, each with its key. */
-export const READY_BACKUPS = canTakeOver.apply("==", 1).or(olderBackups);
+export const READY_BACKUPS = canTakeOver.apply("==", 1);
 
 /**
  * The keys that have a single holder or no ready backup, or else the networks without an idle server. The result names no
  * server and no reason, because a backup that keeps restarting would then restart the alert's timer.
  */
 export const KEYS_WITHOUT_BACKUP = HOLDER_COUNTS.apply("==", 1)
-  .or(HOLDER_COUNTS.apply(">", 1).and(canTakeOver, KEY).unless(READY_BACKUPS, KEY))
+  .or(HOLDER_COUNTS.apply(">", 1).unless(READY_BACKUPS, KEY))
   .or(isIdle.sumBy(...NETWORK).apply("==", 0), NETWORK);
 
 /** The idle servers that hold one of those keys but could not take over. */

@@ -39,7 +39,7 @@ export function addMapOptions(command: Command): Command {
 export function storeSettings(options: MapOptions): StoreSettings {
   return {
     mapCapacity: options.omapCapacity,
-    partitions: options.partitions ?? options.enclaves,
+    partitions: options.partitions,
     pollIntervalMs: options.poll_interval_ms,
   };
 }

@@ -46,7 +46,7 @@ export function addRecordOptions(command: Command): Command {
 export function storeSettings(options: RecordOptions): StoreSettings {
   return {
     mapCapacity: options.omapCapacity,
-    partitions: options.partitions ?? options.enclaves,
+    partitions: options.partitions,
     batchSize: options.blockQueryBatchSize,
     pollIntervalMs: options.dbPollingIntervalMs,
   };

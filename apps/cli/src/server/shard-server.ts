@@ -51,7 +51,6 @@ export function addRouterOrStoreOptions(command: Command, ...kinds: readonly Ser
 
 export interface PartitionFlags {
   readonly partitions?: number;
-  readonly enclaves?: number;
 }
 
 /** Returns `--partitions`, for the servers that hold a map. */
@@ -60,13 +59,6 @@ export function partitionsOption(): Option {
     "number of threads among which the oblivious map is divided, up to one per core (default: 1)";
   return new Option("--partitions <n>", meaning)
     .env("MC_PARTITIONS")
-    .argParser(parseWholeNumber(1, MAX_PARTITIONS));
-}
-
-/** Returns the deprecated `--enclaves`, for the servers that are both router and store. */
-export function enclavesOption(): Option {
-  return new Option("--enclaves <n>", "deprecated alias of --partitions")
-    .env("MC_ENCLAVES")
     .argParser(parseWholeNumber(1, MAX_PARTITIONS));
 }
 

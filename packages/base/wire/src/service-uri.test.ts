@@ -117,12 +117,7 @@ describe("service URI", () => {
 
   test("can be created from a responder ID", () => {
     const uri = ServiceUri.fromResponderId("fogLedger", "node.test:1", false);
-    expect([String(uri), uri.subdomain, uri.responderId]).toEqual([
-      "insecure-fog-ledger://node.test:1/",
-      "node",
-      "node.test:1",
-    ]);
-    expect(client("mc://localhost/").subdomain).toBeUndefined();
+    expect([String(uri), uri.responderId]).toEqual(["insecure-fog-ledger://node.test:1/", "node.test:1"]);
   });
 
   test("throws only WireError for any input, and round-trips its normalized form", () => {

@@ -47,12 +47,6 @@ export class ServiceUri {
     return `${this.host}:${this.port}`;
   }
 
-  /** The part of the host before the first dot, or undefined if there is no dot. */
-  get subdomain(): string | undefined {
-    const dot = this.host.indexOf(".");
-    return dot < 0 ? undefined : this.host.slice(0, dot);
-  }
-
   /** Returns the first non-empty value of a query parameter, form-decoded (`+` becomes a space). */
   parameter(name: string): string | undefined {
     return this.#parameters.getAll(name).find((value) => value !== "");

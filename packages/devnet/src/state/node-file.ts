@@ -1,7 +1,6 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { Agent, type IncomingMessage, request } from "node:http";
 import { join } from "node:path";
-import { sleep } from "@mobilecoin-ts/runtime";
 import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { DevnetError } from "../error.ts";
 
@@ -24,9 +23,6 @@ function path(dataDir: string): string {
 
 /** How long a node may take to respond before it is considered busy, in milliseconds. */
 const PROBE_TIMEOUT_MS = 10_000;
-
-/** How long an older release may take to fill the node file that it has created, in milliseconds. */
-const WRITE_TIMEOUT_MS = 1000;
 
 /** Locks a data directory by creating its node file. Returns false if the file already exists. */
 export function takeNodeFile(dataDir: string, file: NodeFile): boolean {
@@ -53,7 +49,6 @@ export async function findNode(dataDir: string): Promise<NodeFile | undefined> {
  */
 export async function requireFree(dataDir: string): Promise<void> {
   const before = readText(dataDir);
-  if (before === "") await sleep(WRITE_TIMEOUT_MS);
   const running = await findNode(dataDir);
   if (running !== undefined) {
     throw new DevnetError(

@@ -78,12 +78,6 @@ export type IngestErrorCode =
    */
   | "KeyInUse"
   /**
-   * Only servers of older releases report this, for a key whose record comes from a restored dump.
-   * @remedy Only older releases report that a key's record comes from a restored dump. Keep the state file, and
-   * [upgrade the server](../upgrading.md).
-   */
-  | "DatabaseWasRestored"
-  /**
    * The state file belongs to another chain, or records a key as lost that is in use.
    * @message the state file does not belong to this recovery database
    * @remedy Keep [the file](fog.md#a-rejected-state-file), and check `DATABASE_URL` and the ledger. Use a new one only

@@ -12,11 +12,11 @@ export interface ChainMark {
 /** Everything that the database knows about its chain. */
 export interface ChainRecord {
   readonly marks: readonly ChainMark[];
-  /** The output count of the latest stored block. It is the only evidence that older releases leave. */
+  /** The output count of the latest stored block. It is the only evidence that the reference's servers leave. */
   readonly latest: { readonly blockIndex: bigint; readonly cumulativeTxoCount: bigint } | undefined;
 }
 
-/** Servers of older releases read this id, which changes in a logical restore. */
+/** The value of `table_oid`, which nothing reads, but which existing tables declare as `NOT NULL`. */
 const TABLE_OID = "'ingest_chain_marks'::regclass::oid";
 
 /** Records a key's mark within a transaction, unless the role cannot use the table. */
@@ -58,14 +58,4 @@ export async function readChainMarks(queries: Queries): Promise<ChainMark[]> {
     blockIndex: u64Of(row, "block_number"),
     blockId: bytesOf(row, "block_id"),
   }));
-}
-
-/** Returns whether the database was restored from a dump after a server last used the key. */
-export async function isMarkRestored(queries: Queries, key: Uint8Array): Promise<boolean> {
-  if (!(await ensureIngestTables(queries))) return false;
-  const restored = await queries.query(
-    `SELECT 1 FROM ingest_chain_marks WHERE ingress_public_key = $1 AND table_oid <> ${TABLE_OID}`,
-    key,
-  );
-  return restored.length > 0;
 }

@@ -1,11 +1,5 @@
 import { sleep } from "@mobilecoin-ts/runtime";
-import {
-  type ChainMark,
-  type ChainRecord,
-  isMarkRestored,
-  readChain,
-  writeChainMark,
-} from "./chain-marks.ts";
+import { type ChainMark, type ChainRecord, readChain, writeChainMark } from "./chain-marks.ts";
 import { ensureIngestTables } from "./ingest-tables.ts";
 import { changeKey, changeKeys, type KeyChange, loseIngressKey, readActivity } from "./key-changes.ts";
 import {
@@ -144,35 +138,5 @@ export class IngestCoordination {
 
   markChain(key: Uint8Array, mark: ChainMark): Promise<void> {
     return this.#sql.transaction((queries) => writeChainMark(queries, key, mark));
-  }
-
-  /** @deprecated Use `claimKey`. */
-  async acquireLease(
-    request: Omit<Lease, "epoch"> & {
-      readonly isTakeover?: boolean;
-      readonly mayReplace?: (record: LeaseRecord) => boolean;
-    },
-  ): Promise<Lease | undefined> {
-    const { ingressPublicKey, holder, isTakeover, mayReplace } = request;
-    const { lease: seen } = await this.readActivity(ingressPublicKey);
-    if (mayReplace !== undefined && (seen === undefined || !mayReplace(seen))) return undefined;
-    const reason = isTakeover && seen?.state === "held" ? "silent" : "requested";
-    return this.claimKey({ ingressPublicKey, holder, usesLease: true, reason, seen });
-  }
-
-  /** @deprecated Use `claimKey`. */
-  async startUnleased(ingressPublicKey: Uint8Array, holder: string): Promise<void> {
-    const { lease: seen } = await this.readActivity(ingressPublicKey);
-    await this.claimKey({ ingressPublicKey, holder, usesLease: false, reason: "requested", seen });
-  }
-
-  /** @deprecated Pass the result of `observeKey` with the request, which the transaction then checks. */
-  async isInUse(key: Uint8Array, signal?: AbortSignal): Promise<boolean> {
-    return !isSameActivity(await this.observeKey(key, signal), await this.readActivity(key));
-  }
-
-  /** @deprecated This misses physical restores. Treat every database as one that may have been restored. */
-  isRestored(key: Uint8Array): Promise<boolean> {
-    return this.#sql.transaction((queries) => isMarkRestored(queries, key));
   }
 }

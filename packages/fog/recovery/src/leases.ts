@@ -68,7 +68,7 @@ export async function readLease(queries: Queries, key: Uint8Array): Promise<Leas
   return {
     epoch: u64Of(row, "epoch"),
     holder: textOf(row, "holder"),
-    // Older releases know nothing of leases, but the blocks that they store reveal them.
+    // The reference's servers know nothing of leases, but the blocks that they store reveal them.
     state: state === undefined || boolOf(row, "is_bypassed") ? "unleased" : state,
     heartbeat: u64Of(row, "heartbeat"),
     nextBlock: u64Of(row, "actual"),

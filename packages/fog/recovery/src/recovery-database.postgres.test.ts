@@ -308,7 +308,7 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
     const status = { startBlock: 8000n, publicKeyExpiry: 8005n, retired: false, lost: false };
     const { next } = await database.userEvents(0n);
     for (const ingressPublicKey of [key(), key()]) {
-      await database.restoreIngressKey({ ingressPublicKey, ...status });
+      await database.coordination.changeKeys([{ kind: "writeBack", ingressPublicKey, ...status }]);
       await database.reportLostIngressKey(ingressPublicKey);
       expect(await database.ingressKeyStatus(ingressPublicKey)).toMatchObject({ lost: true });
     }
@@ -318,8 +318,12 @@ describe.each(kinds)("the recovery database, $kind", ({ kind, skipped, open }) =
   test("restores a key's record, and extends the missed range of a lost key", async () => {
     const ingressPublicKey = key();
     const status = { startBlock: 9000n, publicKeyExpiry: 9005n, retired: false, lost: false };
-    const restore = (changes: object) =>
-      database.restoreIngressKey({ ingressPublicKey, ...status, ...changes });
+    const restore = async (changes: object) => {
+      const [change] = await database.coordination.changeKeys([
+        { kind: "writeBack", ingressPublicKey, ...status, ...changes },
+      ]);
+      return change?.hasChanged;
+    };
     expect([await restore({}), await restore({})]).toEqual([true, false]);
     expect(await database.ingressKeyStatus(ingressPublicKey)).toEqual(status);
     expect([await restore({ retired: true }), await restore({})]).toEqual([true, false]);

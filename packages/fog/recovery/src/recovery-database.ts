@@ -27,7 +27,6 @@ import {
   ingressKeyStatus,
   lastScannedBlock,
   missedBlockRanges,
-  type SavedIngressKey,
 } from "./ingress-keys.ts";
 import {
   decommissionIngestInvocation,
@@ -37,8 +36,7 @@ import {
   type NewInvocation,
   newIngestInvocation,
 } from "./invocations.ts";
-import { changeKeys, loseIngressKey, newIngressKey, retireIngressKey } from "./key-changes.ts";
-import type { KeyLoss } from "./key-rules.ts";
+import { loseIngressKey, newIngressKey, retireIngressKey } from "./key-changes.ts";
 import { migrate } from "./migrations.ts";
 import { type PostgresOptions, postgres } from "./postgres.ts";
 import {
@@ -158,15 +156,6 @@ export class RecoveryDatabase implements AsyncDisposable {
     return loseIngressKey(this.#sql, { kind: "lose", ingressPublicKey: key });
   }
 
-  /**
-   * Writes back a key's status if the database lacks the key, has an earlier expiry or does not know that the key is
-   * retired or lost. For a lost key, it also reports the missed blocks. Returns whether anything changed.
-   */
-  async restoreIngressKey(key: SavedIngressKey): Promise<boolean> {
-    const changes = await changeKeys(this.#sql, [{ ...key, kind: "writeBack" }]);
-    return changes.some(({ hasChanged }) => hasChanged);
-  }
-
   missedBlockRanges(): Promise<readonly BlockRange[]> {
     return missedBlockRanges(this.#sql);
   }
@@ -282,17 +271,6 @@ export class RecoveryDatabase implements AsyncDisposable {
   /** Returns the user events with an id greater than `after`. Pass 0 for all events, or `NO_EVENTS` for none. */
   userEvents(after: bigint): Promise<UserEvents> {
     return userEvents(this.#sql, after);
-  }
-
-  /**
-   * @internal Marks keys as lost after a restore, all or none, and reports their unscanned blocks as missed. Adds the
-   * keys that the database lacks, and extends the ranges of those that are already lost.
-   */
-  async markKeysLost(losses: readonly KeyLoss[]): Promise<void> {
-    await changeKeys(
-      this.#sql,
-      losses.map((loss) => ({ ...loss, kind: "cover" })),
-    );
   }
 
   [Symbol.asyncDispose](): Promise<void> {

@@ -2,13 +2,11 @@ export type { BlockRange } from "@mobilecoin-ts/fog";
 export { ShardError, type ShardErrorCode } from "./error.ts";
 export { shardAdder } from "./server/add-shard.ts";
 export { type ClientQueries, type SingleStoreOptions, singleStore } from "./server/client-queries.ts";
-export type { SessionAffinity } from "./server/session-affinity.ts";
 export { type Shard, shardAt } from "./server/shard.ts";
 export { ShardRouter, type ShardRouterOptions } from "./server/shard-router.ts";
 export {
   type CombinedServerOptions,
   DEFAULT_MANIFEST_CAPACITY,
-  MAX_ENCLAVES,
   MAX_PARTITIONS,
   type PartitionOptions,
   type ShardServer,

@@ -82,22 +82,13 @@ test.each<TableName>([
   expect(used).toBeGreaterThan(0.85 * finishedPages * Number(stats.get("pageSize")));
 });
 
-test.each([
-  ["v1", 2],
-  ["v2", 1],
-  ["v2", 2],
-  ["reference", 1],
-  ["reference", 2],
-] as const)(
-  "converts %s to version %i with progress, and leaves the source unchanged",
-  async (source, format) => {
+test.each(["v1", "v2", "reference"])(
+  "converts %s to version 2 with progress, and leaves the source unchanged",
+  async (source) => {
     const before = hashFile(source);
     const shares: number[] = [];
-    await convertLedger(at(source), at(`${source}-${format}`), {
-      format,
-      onProgress: (share) => shares.push(share),
-    });
-    expect(await describeTables(`${source}-${format}`)).toEqual(await describeTables(`v${format}`));
+    await convertLedger(at(source), at(`${source}-converted`), { onProgress: (share) => shares.push(share) });
+    expect(await describeTables(`${source}-converted`)).toEqual(await describeTables("v2"));
     expect(hashFile(source)).toBe(before);
     expect([shares[0]! < 0.1, shares.at(-1)]).toEqual([true, 1]);
   },
@@ -153,7 +144,7 @@ test("an interrupted conversion leaves no blocks, and can be repeated", async ()
     expect(partial.blockCount()).toBe(0n);
   }
   expect(await convertLedger(at("v1"), at("killed"))).toBe(true);
-  expect(await convertLedger(at("v1"), at("killed"), { format: 1 })).toBe(false);
+  expect(await convertLedger(at("v1"), at("killed"))).toBe(false);
   expect(await describeTables("killed")).toEqual(await describeTables("v2"));
 });
 

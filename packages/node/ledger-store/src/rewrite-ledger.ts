@@ -1,15 +1,10 @@
 import { rm } from "node:fs/promises";
 import { copyTables, openSource } from "./conversion-source.ts";
 import type { ConversionOptions } from "./create-database.ts";
-import { type FormatVersion, LATEST_FORMAT } from "./format-version.ts";
+import { LATEST_FORMAT } from "./format-version.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { MetadataStore } from "./metadata-store.ts";
 import { LedgerTables } from "./tables.ts";
-
-export interface RewriteOptions extends ConversionOptions {
-  /** The format of the result. Defaults to the latest. */
-  readonly format?: FormatVersion;
-}
 
 /**
  * Writes the entries of a ledger in any format to a new ledger, which replaces `directory`. Each table is written in key
@@ -20,17 +15,16 @@ export interface RewriteOptions extends ConversionOptions {
 export async function rewriteLedger(
   origin: string,
   directory: string,
-  options: RewriteOptions,
+  options: ConversionOptions,
 ): Promise<void> {
-  const { format = LATEST_FORMAT } = options;
   await using source = openSource(origin);
   await rm(directory, { recursive: true, force: true });
-  const tables = new LedgerTables(directory, false, { newFormat: format });
+  const tables = new LedgerTables(directory, false, { newFormat: LATEST_FORMAT });
   try {
     const metadata = new MetadataStore(tables);
     await copyTables(
       source,
-      format,
+      LATEST_FORMAT,
       options,
       (table) => (batch) =>
         tables.write(() => {

@@ -13,10 +13,6 @@ export type ServiceErrorCode =
   | "Proxy"
   /** A log filter is not of the form `level,target=level,…`. */
   | "LogFilter"
-  /** A bounded queue is full. */
-  | "QueueFull"
-  /** The queue, runner or connection was closed. */
-  | "Closed"
   /** The shared secret for access tokens is invalid. */
   | "TokenSecret"
   /** The admin token is invalid, or a server needs one and has none. */

@@ -63,7 +63,6 @@ export {
 } from "./metrics.ts";
 export { OpMetrics, type OpNames } from "./op-metrics.ts";
 export { type WatchResourcesOptions, watchResources } from "./resources/watch-resources.ts";
-export { BoundedQueue, type BoundedQueueOptions } from "./run/bounded-queue.ts";
 export { type Closeable, type GracefulRunOptions, gracefulRun } from "./run/graceful-run.ts";
 export { PeriodicTask, type PeriodicTaskOptions } from "./run/periodic-task.ts";
 export type { CorsPolicy } from "./server/cors.ts";

@@ -49,11 +49,14 @@ describe("ScpNode", () => {
       () => ({ kind: "prepare", b: ballot(), p: ballot(), pp: undefined, cn: 1, hn: 1 }),
       () => ({ kind: "commit", b: ballot(), pn: 1, cn: 1, hn: 1 }),
     ];
-    for (const topic of steps) {
-      for (const n of peers)
-        node.handle([{ sender: idOf(n), slotIndex: 1n, quorumSet: quorumSetOf(n), topic: topic() }]);
-    }
-    expect(node.externalizedValues(1n)).toEqual(all());
+    const externalized = steps.flatMap((topic) =>
+      peers.flatMap(
+        (n) =>
+          node.handle([{ sender: idOf(n), slotIndex: 1n, quorumSet: quorumSetOf(n), topic: topic() }])
+            .externalized,
+      ),
+    );
+    expect(externalized).toEqual([{ slotIndex: 1n, values: all() }]);
     expect(calls.isValid).toBe(count);
     expect(calls.compare / count / (steps.length * peers.length)).toBeLessThan(5);
   });
@@ -62,9 +65,6 @@ describe("ScpNode", () => {
     const node = ScpNode.start({ ...config, quorumSet: alone }, 5n);
     expect(node.propose([3, 1, 2, 3]).externalized).toEqual([{ slotIndex: 5n, values: [1, 2, 3] }]);
     expect(node.currentSlotIndex).toBe(6n);
-    expect(node.externalizedValues(5n)).toEqual([1, 2, 3]);
-    node.propose([4]);
-    expect(node.externalizedValues(5n)).toBeUndefined();
   });
 
   test("proposing no valid values has no effect", () => {
@@ -102,13 +102,6 @@ describe("ScpNode", () => {
     expect(second.state).toEqual(first.state);
     expect(second.resumeTimers()).toEqual([{ kind: "set", timer: "nomination", delayMs: 2000 }]);
     expect(second.handle([externalize(1n)])).toEqual(first.handle([externalize(1n)]));
-  });
-
-  test("a reset can only move to a later slot", () => {
-    const node = ScpNode.start(config, 4n);
-    node.resetSlotIndex(9n);
-    expect(node.currentSlotIndex).toBe(9n);
-    expect(() => node.resetSlotIndex(9n)).toThrow(expect.objectContaining({ code: "SlotNotGreater" }));
   });
 
   test("an unsatisfiable quorum set is rejected", () => {

@@ -1,5 +1,4 @@
 import type { NodeId } from "@mobilecoin-ts/wire";
-import { ScpError } from "./error.ts";
 import type { Message } from "./message.ts";
 import { nodeKey, type QuorumSet } from "./quorum-set.ts";
 import type { LostValueRules, ValueRules } from "./slot/config.ts";
@@ -110,12 +109,6 @@ export class ScpNode<V> {
     return this.#advance(this.#current.resume(), late);
   }
 
-  /** Returns the externalized values of a slot, or undefined if the slot is not retained. */
-  externalizedValues(slotIndex: bigint): readonly V[] | undefined {
-    const topic = this.#externalized.find((slot) => slot.slotIndex === slotIndex)?.lastMessage?.topic;
-    return topic?.kind === "externalize" ? topic.c.values : undefined;
-  }
-
   /** Proposes values for the current slot and returns the effects. */
   propose(values: readonly V[]): NodeEffects<V> {
     if (values.length === 0) return { messages: [], timers: [], externalized: [] };
@@ -143,23 +136,6 @@ export class ScpNode<V> {
   /** Handles expired timers of the current slot and returns the effects. */
   timeout(timers: ReadonlySet<TimerName>): NodeEffects<V> {
     return this.#advance(this.#current.timeout(timers), []);
-  }
-
-  /**
-   * Discards all slots and starts a later one, after the node has caught up from another source. The host must cancel
-   * all timers.
-   *
-   * @throws ScpError `SlotNotGreater`
-   */
-  resetSlotIndex(slotIndex: bigint): void {
-    if (slotIndex <= this.#current.slotIndex) {
-      throw new ScpError(
-        "SlotNotGreater",
-        `cannot reset to slot ${slotIndex}: expected a slot after ${this.#current.slotIndex}`,
-      );
-    }
-    this.#externalized = [];
-    this.#current = new Slot({ ...this.#config, slotIndex });
   }
 
   #advance({ message, timers }: SlotEffects<V>, late: readonly Message<V>[]): NodeEffects<V> {

@@ -46,21 +46,17 @@ export async function waiveLostVotes(options: WaiveOptions, terminal: Terminal):
   const result = await waitForResult(files);
   if (result?.objection !== undefined)
     throw new CliError(`the node discarded the waiver: ${result.objection}`, { advice: IMPORT_ADVICE });
-  if (result?.silentPeers?.length) warn(terminal, `no response from ${result.silentPeers.join(", ")}`);
-  if (result === undefined && !files.hasWaiver)
-    return warn(terminal, "the node took the waiver without reporting a poll, as release 0.8 does");
+  if (result?.silentPeers?.length) {
+    terminal.err.write(
+      `warning: no response from ${result.silentPeers.join(", ")}; a later block elsewhere would fork the chain, so block client traffic until you have compared all ledgers and archives\n`,
+    );
+  }
   printLine(terminal, `Wrote a waiver for the slot after block ${index}.`);
   printLine(
     terminal,
     result === undefined
       ? "The node has not reported a decision. A stopped node polls its peers when it starts, and discards the waiver if one has a longer ledger or another block. Check its log, which also lists the silent peers."
       : "The node has polled its peers and applied the waiver.",
-  );
-}
-
-function warn({ err }: Terminal, problem: string): void {
-  err.write(
-    `warning: ${problem}; a later block elsewhere would fork the chain, so block client traffic until you have compared all ledgers and archives\n`,
   );
 }
 

@@ -55,7 +55,7 @@ export function checkNodeInfo(
       : createReportedChain(BigInt(blockCount - 1), lastId, findPeerUri(info, host));
   if (chain === undefined)
     findings.skip(`the block ids of ${about}, because it does not report its latest block`);
-  // Older nodes report their own lag only in their status.
+  // The reference's nodes report their own lag only in their status.
   if (behind <= MAX_LAG || state.height?.hasConditions)
     return { ...state, chain, isUnready: status.waiting_reason !== undefined };
   findings.problem(

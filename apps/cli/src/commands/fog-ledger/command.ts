@@ -12,7 +12,7 @@ import {
   readOutputCapacity,
   storeSettings,
 } from "../../server/fog-ledger-options.ts";
-import { addRouterOrStoreOptions, enclavesOption, runRouterOrStore } from "../../server/shard-server.ts";
+import { addRouterOrStoreOptions, runRouterOrStore } from "../../server/shard-server.ts";
 
 /** Adds `mobilecoin fog-ledger`, which runs all Fog ledger services in one process (07 sections 2.8 to 2.10). */
 export function addFogLedgerCommand(program: Command, { terminal }: CommandContext): void {
@@ -23,7 +23,6 @@ export function addFogLedgerCommand(program: Command, { terminal }: CommandConte
     );
   addRouterOrStoreOptions(addMapOptions(addBlockSourceOptions(command)), "fogLedger");
   addOutputCapacityOption(command)
-    .addOption(enclavesOption())
     .addHelpText(
       "after",
       examples(

@@ -11,7 +11,6 @@ import {
 } from "../../server/fog-view-options.ts";
 import {
   addRouterOrStoreOptions,
-  enclavesOption,
   type RouterOrStoreOptions,
   runRouterOrStore,
 } from "../../server/shard-server.ts";
@@ -24,7 +23,6 @@ export function addFogViewCommand(program: Command, { terminal }: CommandContext
       "run the Fog view server, which lets wallets find their outputs (one process runs both the router and a store that covers all blocks)",
     );
   addRouterOrStoreOptions(addRecordOptions(command), "fogView", "fogViewRouter")
-    .addOption(enclavesOption())
     .addHelpText(
       "after",
       examples(

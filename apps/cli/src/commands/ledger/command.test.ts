@@ -103,19 +103,10 @@ test("rejects --acl for a directory destination", async () => {
   expect(existsSync(join(directory, "published"))).toBe(false);
 });
 
-test("converts a ledger to version 1 and back, and rejects invalid requests", async () => {
-  const [source, old, compact] = [join(directory, "ledger"), join(directory, "v1"), join(directory, "v2")];
-  expect(await run("convert", "--format-version", "1", full(), old)).toContain("there is no ledger");
-  expect(await run("convert", "--format-version", "3", source, old)).toContain("1, 2");
-  expect(await run("convert", "--format-version", "1", "--to-reference", source, old)).toContain(
-    "cannot be used with",
-  );
-  expect(await run("convert", "--format-version", "1", source, old)).toContain("now has all 5 blocks");
-  expect(await run("convert", old, old)).toContain("already contains a ledger");
-  expect(await run("convert", old, compact)).toContain("now has all 5 blocks");
-  await using first = LedgerStore.open(old);
-  await using second = LedgerStore.open(compact);
-  expect([first.formatVersion, second.formatVersion]).toEqual([1, 2]);
+test("converts a ledger, but not into a directory that has one", async () => {
+  const [source, compact] = [join(directory, "ledger"), join(directory, "compact")];
+  expect(await run("convert", source, compact)).toContain("now has all 5 blocks");
+  expect(await run("convert", source, compact)).toContain("already contains a ledger");
 });
 
 test("warns that verifying, showing, exporting and converting omit the blocks of an unfinished sync", async () => {

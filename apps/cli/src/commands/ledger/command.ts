@@ -9,7 +9,7 @@ import {
   verifyChain,
 } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { type Command, Option } from "commander";
+import type { Command } from "commander";
 import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
@@ -184,19 +184,10 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       "write a compact copy of a ledger from an earlier release or from the reference programs (stop those first), leaving the original unchanged",
     )
     .option("--to-reference", "write a ledger for the reference programs")
-    .addOption(
-      new Option(
-        "--format-version <n>",
-        "format of the copy; releases up to 0.5 read only version 1 (default: 2)",
-      )
-        .choices(["1", "2"])
-        .conflicts("toReference"),
-    )
     .addHelpText(
       "after",
       examples(
         "mobilecoin ledger convert /var/lib/consensus/ledger ./ledger",
-        "mobilecoin ledger convert --format-version 1 ./ledger ./ledger-for-0.5",
         "mobilecoin ledger convert --to-reference ./ledger ./reference-ledger",
       ),
     )
@@ -212,10 +203,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
         terminal,
         `Converting ${origin}. For a long chain, converting and verifying take about half an hour.`,
       );
-      const format = options.formatVersion === "1" ? 1 : 2;
-      const wasCreated = await runConversion((conversion) =>
-        convertLedger(origin, directory, { ...conversion, format }),
-      );
+      const wasCreated = await runConversion((conversion) => convertLedger(origin, directory, conversion));
       if (!wasCreated) {
         throw new CliError(`${directory} already contains a ledger`, {
           advice: "choose a directory that does not exist; nothing was changed",
@@ -231,7 +219,6 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
 
 interface ConvertOptions {
   readonly toReference?: boolean;
-  readonly formatVersion?: "1" | "2";
 }
 
 function requireSingleSource(location: string | undefined, { dataDir }: SharedOptions): void {

@@ -24,11 +24,8 @@ interface NewWebhookOptions extends RunningServiceOptions {
   readonly after?: string;
 }
 
-/** Release 0.5 does not report undelivered events. */
 const removal = z.object({
-  undelivered: z
-    .object({ count: z.number().nullable(), has_more: z.boolean(), after: z.string() })
-    .optional(),
+  undelivered: z.object({ count: z.number().nullable(), has_more: z.boolean(), after: z.string() }),
 });
 
 /** Adds the commands that manage the webhooks of a running service. */
@@ -117,7 +114,6 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
   addById("remove-webhook", "remove a webhook and report its undelivered events").action(
     async (id: string, options: RunningServiceOptions) => {
       const { undelivered } = removal.parse(await callService(options, "POST webhooks/remove", { id }));
-      if (undelivered === undefined) return;
       const { count, has_more: hasMore, after } = undelivered;
       const start = after === "" ? "--all" : `--after ${after}`;
       printLine(

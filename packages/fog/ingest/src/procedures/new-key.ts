@@ -62,7 +62,7 @@ export async function checkNewServer(
   if (fogReportId === undefined) {
     throw new ProcedureError(
       "OlderRelease",
-      `${uri} cannot report its ledger's height, because it runs an older release or the reference`,
+      `${uri} cannot report its ledger's height, because it runs the reference implementation`,
       "start the new cluster with this release",
     );
   }

@@ -33,7 +33,7 @@ export async function reportLostKey(
     database.reports(),
     chain.verify(),
   ]);
-  // Peers of older releases send no heartbeat.
+  // Peers that run the reference send no heartbeat.
   const peer = peers.find(({ isScanning }) => isScanning);
   if (peer !== undefined) throw keyInUse(ingressPublicKey, `peer ${peer.uri}`);
 

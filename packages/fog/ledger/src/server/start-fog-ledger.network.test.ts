@@ -22,7 +22,7 @@ let wallet: LedgerWallet;
 beforeAll(async () => {
   const provider = ledgerBlocks({ ledger: ledger.store, timestamps: signatureTimestamps(ledger.store) });
   const listen = new ServiceUri("fogLedger", "insecure-fog-ledger://127.0.0.1:0/");
-  fog = parts.use(await startFogLedger({ ...parts.use(await testSite()), provider, listen, enclaves: 2 }));
+  fog = parts.use(await startFogLedger({ ...parts.use(await testSite()), provider, listen, partitions: 2 }));
   wallet = parts.use(await LedgerWallet.connect(fog));
   const health = createClient(Health, wallet.transport);
   await eventually(async () => expect((await health.check({})).status).toBe(Status.SERVING));

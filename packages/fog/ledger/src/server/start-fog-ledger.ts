@@ -26,7 +26,7 @@ export type FogLedgerOptions = LedgerSource & CombinedServerOptions & StoreSetti
  * @throws any error from `startShardServer`; LedgerError or LedgerSyncError if a directory contains no database.
  */
 export async function startFogLedger(options: FogLedgerOptions): Promise<ShardServer> {
-  const { logger: log, metrics, partitions = options.enclaves } = options;
+  const { logger: log, metrics, partitions } = options;
   await using parts = new AsyncDisposableStack();
   const provider = "provider" in options ? options.provider : parts.use(openLedgerBlocks(options));
   const { server } = await startLedgerServer(options, {

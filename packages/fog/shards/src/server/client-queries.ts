@@ -5,7 +5,6 @@ import { attestationRefusal } from "@mobilecoin-ts/enclave/grpc";
 import type { MetricsRegistry } from "@mobilecoin-ts/service";
 import { QueryQueue, queryCost } from "./query-queue.ts";
 import { RouterMetrics } from "./router-metrics.ts";
-import type { SessionAffinity } from "./session-affinity.ts";
 import type { ShardEnclave } from "./store-connection.ts";
 
 /**
@@ -29,8 +28,6 @@ export interface SingleStoreOptions {
   readonly enclave: Pick<ShardEnclave, "clientAccept" | "answerClient">;
   /** The number of partitions in the enclave's map. Defaults to 1. */
   readonly partitions?: number | undefined;
-  /** @deprecated This option has no effect, because a server runs one enclave. */
-  readonly affinity?: SessionAffinity;
   /** The size of one lookup in a query, from which the query's cost is estimated. Defaults to 18 bytes. */
   readonly bytesPerLookup?: number;
   /** The metric name prefix, such as `fog_view`. */

@@ -132,7 +132,7 @@ export class Replica {
         if (blockCount <= known && performance.now() - started < MIN_HOLD_MS) return;
       }
     } catch {
-      // Older stores lack the method. Probes still report the height and the health, and the next one retries.
+      // Probes still report the height and the health, and the next one retries.
     } finally {
       this.#isFollowing = false;
     }

@@ -17,7 +17,6 @@ import { type ChainRole, type ChainStatus, reportChainStatus } from "@mobilecoin
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { ShardError } from "../error.ts";
 import { initEnclave } from "./init-enclave.ts";
-import { createAffinity, type SessionAffinity } from "./session-affinity.ts";
 import type { ShardEnclave } from "./store-connection.ts";
 import { type EntrySizes, warnAboutStripes } from "./stripe-advice.ts";
 import { addWaitService, type WaitApi } from "./wait-service.ts";
@@ -27,9 +26,6 @@ export const MAX_PARTITIONS = 64;
 
 /** The store capacity for which an SGX enclave is sized by default. It is 80% full at 10 million entries. */
 export const DEFAULT_MANIFEST_CAPACITY = 12_582_912;
-
-/** @deprecated Use `MAX_PARTITIONS`. @alias */
-export const MAX_ENCLAVES: number = MAX_PARTITIONS;
 
 /** The options common to all routers and stores. */
 export interface ShardServerOptions extends RequestCheckOptions {
@@ -55,10 +51,7 @@ export interface PartitionOptions {
 }
 
 /** The options of a server that is both router and store. */
-export interface CombinedServerOptions extends ShardServerOptions, PartitionOptions {
-  /** @deprecated Use `partitions`, for which this is an alias. */
-  readonly enclaves?: number;
-}
+export type CombinedServerOptions = ShardServerOptions & PartitionOptions;
 
 /** The number of entries in each of a server's maps. */
 export type MapEntries = Readonly<Partial<Record<"view" | "output" | "keyImage", number | undefined>>>;
@@ -97,14 +90,8 @@ export interface ShardServerKind<Enclave extends StartedEnclave, Service extends
   readonly entry?: EntrySizes;
   /** Called whenever the enclave gets new attestation evidence. */
   readonly onEvidence: () => void;
-  /** @deprecated Use `partitions`, for which this is an alias. */
-  readonly enclaves?: number | undefined;
   /** Starts the service once the enclave has its responder id and evidence. */
-  readonly begin: (
-    enclave: Enclave["calls"],
-    responderId: string,
-    affinity: SessionAffinity,
-  ) => Promise<Service>;
+  readonly begin: (enclave: Enclave["calls"], responderId: string) => Promise<Service>;
   /** Returns whether the service is ready. Called on every health check. */
   readonly isReady: (service: Service) => boolean;
   /** @internal The role and the status that the server reports in its metrics. */
@@ -137,7 +124,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
   kind: ShardServerKind<Enclave, Service>,
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
   const { listen, site, logger, metrics, cors, signal, onFatal } = options;
-  const partitions = kind.partitions ?? kind.enclaves ?? 1;
+  const partitions = kind.partitions ?? 1;
   if (!Number.isInteger(partitions) || partitions < 1 || partitions > MAX_PARTITIONS) {
     throw new ShardError("EnclaveCount", `expected 1 to ${MAX_PARTITIONS} partitions, got ${partitions}`);
   }
@@ -202,7 +189,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
       ...(signal === undefined ? {} : { signal }),
     }),
   );
-  const service = parts.use(await kind.begin(enclave.calls, responderId, createAffinity(enclave.calls)));
+  const service = parts.use(await kind.begin(enclave.calls, responderId));
   // Register this again so that the listener closes first, which lets in-flight requests finish.
   parts.defer(stopListening);
   begun = service;

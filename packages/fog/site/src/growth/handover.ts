@@ -61,7 +61,7 @@ export class Handover {
 
   /**
    * Resolves when this host can stop. It never waits for the mark, because a stop cannot be postponed. It leaves the mark
-   * to expire, so that a host of release 0.9 does not start growing during a quick restart.
+   * to expire.
    */
   async drainToStop(): Promise<void> {
     const { health, others, onEvent } = this.#options;

@@ -43,7 +43,7 @@ ${METRIC}{impairment="${impairment}"} ${Number(serving)}
 `;
 }
 
-/** Returns the report in a private port's metrics, or undefined if the host is silent or runs release 0.8. */
+/** Returns the report in a private port's metrics, or undefined if the host is silent or has no report. */
 export function parseReport(metrics = ""): HealthReport | undefined {
   const [, impairment, value] = SAMPLE.exec(metrics) ?? [];
   return healthReportSchema.safeParse({ impairment, serving: value === "1" }).data;

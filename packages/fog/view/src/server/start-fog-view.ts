@@ -20,7 +20,7 @@ export interface FogViewOptions extends CombinedServerOptions, StoreSettings {
  * @throws any error from `startShardServer`.
  */
 export async function startFogView(options: FogViewOptions): Promise<ShardServer> {
-  const { logger: log, metrics, partitions = options.enclaves } = options;
+  const { logger: log, metrics, partitions } = options;
   const { server } = await startViewServer(options, {
     capacity: options.mapCapacity ?? DEFAULT_CAPACITY,
     partitions,

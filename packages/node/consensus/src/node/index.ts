@@ -1,5 +1,4 @@
 export type { EnclaveInit } from "../enclave-api/init.ts";
-export { type Clock, systemClock } from "./clock.ts";
 export { compileEarly } from "./compile-early.ts";
 export type { ConsensusEnclave } from "./consensus-enclave.ts";
 export { ConsensusNode, type ConsensusNodeStatus } from "./consensus-node.ts";

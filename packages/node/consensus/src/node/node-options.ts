@@ -7,7 +7,6 @@ import type { Authenticator, CorsPolicy, Logger, MetricsRegistry } from "@mobile
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { BlockchainConfig } from "../config/blockchain-config.ts";
 import type { ResolvedNetwork } from "../config/network-config.ts";
-import type { Clock as ReleasedClock } from "./clock.ts";
 import type { ConsensusEnclave } from "./consensus-enclave.ts";
 
 export interface ConsensusNodeOptions {
@@ -47,7 +46,7 @@ export interface ConsensusNodeOptions {
   readonly logger: Logger;
   readonly metrics: MetricsRegistry;
   /** A custom source of timestamps and intervals. Its `now` must return milliseconds since the Unix epoch. */
-  readonly clock?: Clock | ReleasedClock;
+  readonly clock?: Clock;
   readonly behindGraceMs?: number;
   /** The index of the last block. Once the ledger has it, the node rejects transactions and casts no later vote. */
   readonly haltAtBlock?: bigint | undefined;

@@ -87,7 +87,7 @@ describe("a Gramine manifest", () => {
     const text = gramineManifest({
       ...options,
       node: "/opt/node/bin/node",
-      libraryFolders: ["/opt/lib/"],
+      libraries: ["/opt/lib/libuv.so.1"],
       size: 2n ** 33n,
       debug: true,
       dynamicMemory: true,
@@ -98,7 +98,7 @@ describe("a Gramine manifest", () => {
       fs: {
         mounts: expect.arrayContaining([
           { path: "/usr/bin/node", uri: "file:/opt/node/bin/node" },
-          { path: "/opt/lib", uri: "file:/opt/lib" },
+          { path: "/lib/libuv.so.1", uri: "file:/opt/lib/libuv.so.1" },
           { type: "encrypted", path: "/state", uri: "file:/srv/state", key_name: "_sgx_mrenclave" },
         ]),
       },

@@ -3,7 +3,13 @@ import { EnclaveError } from "../error.ts";
 import { HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
 import { deriveLimits, type EnclaveLoad, formatSize } from "./enclave-size.ts";
 import { UNMITIGATED_PEERS_VARIABLE } from "./gramine-platform.ts";
-import { BUNDLE_PATH, listMeasuredFiles, type MeasuredFileOptions, NODE_PATH } from "./measured-files.ts";
+import {
+  BUNDLE_PATH,
+  LIBRARY_DIRECTORY,
+  listMeasuredFiles,
+  type MeasuredFileOptions,
+  NODE_PATH,
+} from "./measured-files.ts";
 
 /**
  * The flag that prevents V8 from reserving at least 8 GiB of address space for each WebAssembly memory. Node.js skips
@@ -68,7 +74,7 @@ export function gramineManifest(options: GramineManifestOptions): string {
       argv: ["node", SMALL_WASM_MEMORIES, ...nodeFlags, BUNDLE_PATH],
       env: {
         ...options.environment,
-        LD_LIBRARY_PATH: files.libraryPath,
+        LD_LIBRARY_PATH: LIBRARY_DIRECTORY,
         // This is only a loopback port. A wrong value makes the enclave unreachable but does no other harm.
         [HOST_PORT_VARIABLE]: { passthrough: true },
         ...(options.allowUnmitigatedPeers === true ? { [UNMITIGATED_PEERS_VARIABLE]: "1" } : {}),

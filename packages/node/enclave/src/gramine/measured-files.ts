@@ -9,16 +9,16 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 export const BUNDLE_PATH = "/enclave/enclave.mjs";
 /** The path of Node.js inside the enclave, and its default path on the host. */
 export const NODE_PATH = "/usr/bin/node";
+/** The directory of the shared libraries inside the enclave. */
+export const LIBRARY_DIRECTORY = "/lib";
 
 /** The libraries that the official Node.js binary links to. Gramine provides a patched C library. */
-const NODE_LIBRARIES = [
+const DEFAULT_LIBRARIES = [
   "{{ gramine.runtimedir() }}/ld-linux-x86-64.so.2",
   "{{ gramine.runtimedir() }}/libc.so.6",
   "{{ gramine.runtimedir() }}/libdl.so.2",
   "{{ gramine.runtimedir() }}/libm.so.6",
   "{{ gramine.runtimedir() }}/libpthread.so.0",
-];
-const COMPILER_LIBRARIES = [
   "/usr/lib/x86_64-linux-gnu/libgcc_s.so.1",
   "/usr/lib/x86_64-linux-gnu/libstdc++.so.6",
 ];
@@ -35,41 +35,27 @@ export interface MeasuredFileOptions {
   readonly node?: string;
   /** The paths of additional shared libraries. Each replaces the default library with the same file name, if any. */
   readonly libraries?: readonly string[];
-  /**
-   * The directories that contain Node's shared libraries.
-   *
-   * @deprecated Use `libraries`. Every file in these directories is measured, so the result is not reproducible.
-   */
-  readonly libraryFolders?: readonly string[];
 }
 
 interface MeasuredFiles {
-  readonly libraryPath: string;
   readonly mounts: readonly { readonly path: string; readonly uri: string }[];
   readonly trustedFiles: readonly (string | { readonly uri: string; readonly sha256: string })[];
 }
 
 /** Returns the manifest entries that make Node.js, its libraries and the bundle available inside the enclave. */
 export function listMeasuredFiles(options: MeasuredFileOptions): MeasuredFiles {
-  const { bundleFile, bundleSha256, node = NODE_PATH, libraries = [], libraryFolders = [] } = options;
-  const directories = libraryFolders.map((directory) => directory.replace(/\/+$/, ""));
-  const defaults = [...NODE_LIBRARIES, ...(directories.length === 0 ? COMPILER_LIBRARIES : [])];
+  const { bundleFile, bundleSha256, node = NODE_PATH, libraries = [] } = options;
   const withName = (file: string) => [posix.basename(file), file] as const;
   // The order of the entries is measured, but lock files do not record it, so it must not depend on the caller's order.
   const additional = [...new Map(libraries.map(withName))].sort(([a], [b]) => (a < b ? -1 : 1));
-  const byName = new Map([...defaults.map(withName), ...additional]);
+  const byName = new Map([...DEFAULT_LIBRARIES.map(withName), ...additional]);
   const runtime = [
-    ...[...byName].map(([name, file]) => ({ path: `/lib/${name}`, uri: `file:${file}` })),
-    ...directories.map((directory) => ({ path: directory, uri: `file:${directory}/` })),
+    ...[...byName].map(([name, file]) => ({ path: `${LIBRARY_DIRECTORY}/${name}`, uri: `file:${file}` })),
     { path: NODE_PATH, uri: `file:${node}` },
   ];
   const bundle = `file:${bundleFile}`;
   return {
-    libraryPath: ["/lib", ...directories].join(":"),
-    mounts: [
-      ...runtime.map(({ path, uri }) => ({ path, uri: uri.replace(/\/$/, "") })),
-      { path: BUNDLE_PATH, uri: bundle },
-    ],
+    mounts: [...runtime, { path: BUNDLE_PATH, uri: bundle }],
     trustedFiles: [...runtime.map(({ uri }) => uri), { uri: bundle, sha256: bytesToHex(bundleSha256) }],
   };
 }

@@ -95,7 +95,7 @@ const timeRowCodec = message<{ readonly signature: Uint8Array; readonly earlierT
   "BlockSignatureData",
   { signature: f.bytes(3), earlierTime: f.uint64(100) },
 );
-/** Marks a block without a time. Release 0.8's ingest reads it as a signature, and so continues with `NO_TIMESTAMP`. */
+/** Marks a block without a time. A reader that expects a signature continues with `NO_TIMESTAMP`. */
 const PLACEHOLDER = blockSignatureCodec.encode({
   signature: new Uint8Array(64),
   signer: new Uint8Array(32),

@@ -1,35 +1,8 @@
 import { EventEmitter } from "node:events";
 import { expect, test } from "vitest";
-import { BoundedQueue } from "./bounded-queue.ts";
 import { gracefulRun } from "./graceful-run.ts";
 import { PeriodicTask } from "./periodic-task.ts";
 import { onStopSignal } from "./stop-signals.ts";
-
-test("a queue preserves order, enforces its limit and reports its length", async () => {
-  const lengths: number[] = [];
-  const queue = new BoundedQueue<number>({ limit: 2, onLength: (length) => lengths.push(length) });
-  expect([queue.offer(1), queue.offer(2), queue.offer(3)]).toEqual([true, true, false]);
-  expect(() => queue.push(3)).toThrow(expect.objectContaining({ code: "QueueFull" }));
-  expect([await queue.take(), queue.poll(), queue.poll()]).toEqual([1, 2, undefined]);
-  const waiting = queue.take();
-  queue.push(4);
-  expect(await waiting).toBe(4);
-  expect(lengths).toEqual([1, 2, 1, 0]);
-  queue.push(5);
-  queue.close();
-  expect(() => queue.push(6)).toThrow(expect.objectContaining({ code: "Closed" }));
-  expect(await Array.fromAsync(queue)).toEqual([5]);
-});
-
-test("an aborted take does not consume an item", async () => {
-  const queue = new BoundedQueue<number>({ limit: 1 });
-  const stop = new AbortController();
-  const waiting = queue.take(stop.signal);
-  stop.abort(new Error("stopped"));
-  await expect(waiting).rejects.toThrow("stopped");
-  queue.push(1);
-  expect(queue.drain()).toEqual([1]);
-});
 
 test("a periodic task continues after a failure, one run at a time, until it is closed", async () => {
   let [runs, running] = [0, 0];

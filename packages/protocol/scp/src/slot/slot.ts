@@ -1,4 +1,3 @@
-import type { Ballot } from "../ballot.ts";
 import { ScpError } from "../error.ts";
 import { ballotLists, isValidMessage, type Message, nominatedLists } from "../message.ts";
 import { isValidQuorumSet, nodeKey } from "../quorum-set.ts";
@@ -148,16 +147,6 @@ export class Slot<V> {
       this.#ballotStep();
     }
     return this.#effects();
-  }
-
-  /** Returns the values accepted as nominated (04 section 2.4.4, step 3). */
-  acceptedNominated(): ValueSet<V> {
-    return this.#nomination.accepted();
-  }
-
-  /** Returns the ballots accepted as prepared, in ascending order (04 section 2.4.5). */
-  acceptedPrepared(): readonly Ballot<V>[] {
-    return this.#ballots.acceptedPrepared();
   }
 
   /** Stores the messages that are new and valid, and returns whether there were any. */

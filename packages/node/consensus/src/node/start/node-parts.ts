@@ -1,8 +1,7 @@
 import { ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import { NetworkStateTracker, observeLedger } from "@mobilecoin-ts/ledger-sync";
-import type { SteadyClock } from "@mobilecoin-ts/runtime";
+import { createSteadyClock, type SteadyClock } from "@mobilecoin-ts/runtime";
 import type { NodeId } from "@mobilecoin-ts/wire";
-import { clockOf } from "../clock.ts";
 import { EnclaveCheck } from "../enclave-check.ts";
 import { MintManager } from "../mint-manager.ts";
 import { NodeMetrics } from "../node-metrics.ts";
@@ -41,7 +40,7 @@ export function createNodeParts(options: ConsensusNodeOptions): NodeParts {
   return {
     options,
     nodeId,
-    clock: clockOf(options.clock),
+    clock: createSteadyClock(options.clock),
     metrics,
     txManager: new TxManager(enclave, store, metrics, options.enclaveWorkers),
     evidence: new CurrentEvidence(enclave),
