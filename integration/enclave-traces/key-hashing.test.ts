@@ -14,6 +14,7 @@ import {
   scrambled,
   seeded,
 } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
+import { packRecords } from "../../packages/fog/view/src/enclave/packed-records.ts";
 import { RecordStore } from "../../packages/fog/view/src/enclave/record-store.ts";
 import { keyImage, MAP_SHAPES, STORE_SHAPES, searchKey } from "./map-shapes.ts";
 
@@ -156,7 +157,7 @@ describe.each([
 ])("with %s", (_name, createPool) => {
   test("a view store distinguishes search keys that differ in one bit", async () => {
     const store = new RecordStore(8, createPool());
-    await store.add([{ searchKey: searchKey(1), payload: NO_VALUES }]);
+    await store.addPacked(packRecords([{ searchKey: searchKey(1), payload: NO_VALUES }]));
     const others = flipEachBit(searchKey(1));
     const { codes } = await store.find([searchKey(1), ...others]);
     expect([...codes]).toEqual([SEARCH_CODES.found, ...others.map(() => SEARCH_CODES.notFound)]);

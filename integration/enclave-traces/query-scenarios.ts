@@ -26,6 +26,7 @@ import { packTxOuts, sampleTxOut } from "../../packages/fog/ledger/src/testing/s
 import { BATCH } from "../../packages/fog/oblivious/src/kernel.ts";
 import { createThreads, scrambled } from "../../packages/fog/oblivious/src/testing/fixtures.ts";
 import { MAX_PAYLOAD_LENGTH } from "../../packages/fog/view/src/enclave/findings.ts";
+import { packRecords } from "../../packages/fog/view/src/enclave/packed-records.ts";
 import { ViewService } from "../../packages/fog/view/src/enclave/view-service.ts";
 import type { Scenario, Scenarios, Trace } from "./execution-trace.ts";
 import { keyImage, searchKey } from "./map-shapes.ts";
@@ -113,11 +114,13 @@ async function viewStore(
 ): Promise<ViewService> {
   const service = new ViewService(threads);
   await service.makeRoom(CAPACITY);
-  await service.add(
-    Object.entries(payloadLengths).map(([byte, length]) => ({
-      searchKey: searchKey(Number(byte)),
-      payload: scrambled([Number(byte)], length),
-    })),
+  await service.addPacked(
+    packRecords(
+      Object.entries(payloadLengths).map(([byte, length]) => ({
+        searchKey: searchKey(Number(byte)),
+        payload: scrambled([Number(byte)], length),
+      })),
+    ),
   );
   await service.finishLoading();
   return service;
@@ -272,9 +275,9 @@ const updatePartitions: Scenario = async (trace) => {
   }));
   const removed = [1, 2, 3, 9].map(searchKey);
   await trace(async () => {
-    await service.add(records);
+    await service.addPacked(packRecords(records));
     await service.finishLoading();
-    await service.add(records.slice(3));
+    await service.addPacked(packRecords(records.slice(3)));
     await service.remove(removed);
   });
   const request = viewQueryCodec.encode({ searchKeys: [1, 4].map(searchKey) });

@@ -173,7 +173,7 @@ test("view's threads and host see the same for every search key, record and part
     await calls.finishLoading({});
   });
   await compareUpdate("writes and deletions", stores, async ({ calls }) => {
-    for (const record of records.slice(0, 5)) await calls.addRecords({ records: [record] });
+    for (const record of records.slice(0, 5)) await calls.addPackedRecords(packRecords([record]));
     await calls.addPackedRecords(packRecords(records.slice(0, 2)));
     await calls.removeRecords({ searchKeys: range(ABSENT, 5).map(searchKey) });
   });

@@ -44,7 +44,7 @@ export const outputCalls = {
 export const ledgerEnclave = defineEnclave({
   name: "fog-ledger",
   productId: 2,
-  securityVersion: 13,
+  securityVersion: 14,
   calls: {
     ...shardCalls,
     /** Store: allocates the key image map. Can be called only once. */

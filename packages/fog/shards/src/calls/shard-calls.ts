@@ -5,7 +5,6 @@ import {
   nonceMessageCodec,
 } from "@mobilecoin-ts/attestation";
 import {
-  bytesCodec,
   clientSessionCalls,
   evidenceCalls,
   nothingCodec,
@@ -46,13 +45,6 @@ export interface OpenedQuery {
 
 const openedQueryCodec: Codec<OpenedQuery> = message<OpenedQuery>("OpenedQuery", {
   stores: f.repeated(1, routerMessagesCodec),
-  sealedQuery: f.bytes(2),
-});
-
-type BroadcastQuery = RouterMessages & Pick<OpenedQuery, "sealedQuery">;
-
-const broadcastQueryCodec: Codec<BroadcastQuery> = message<BroadcastQuery>("BroadcastQuery", {
-  messages: f.repeated(1, nonceMessageCodec),
   sealedQuery: f.bytes(2),
 });
 
@@ -115,10 +107,6 @@ export const shardCalls = {
   openQueryFor: call(addressedQueryCodec, openedQueryCodec, QUERY),
   /** Router: re-encrypts a sealed query for one store. */
   repeatQueryFor: call(repeatedQueryCodec, routerMessagesCodec, QUERY),
-  /** @deprecated Use `openQueryFor`. This call encrypts the query for every store that has a session. */
-  openQuery: call(attestedMessageCodec, broadcastQueryCodec, QUERY),
-  /** @deprecated Use `repeatQueryFor`. This call encrypts the query for every store that has a session. */
-  repeatQuery: call(bytesCodec, routerMessagesCodec, QUERY),
   /** Router: combines the stores' replies into the client's response. */
   collate: call(shardRepliesCodec, attestedMessageCodec, REPLIES),
   /** Store: responds to the first message that is addressed to it. */

@@ -19,7 +19,8 @@ test("a router's identity key, its key for sealed queries and each query id are 
   audit.claim("the identity key", 32, endpoint().identityKey, x25519PublicKey);
 
   vi.spyOn(endpoint(), "clientDecrypt").mockReturnValue(NONE);
-  const seal = async () => (await handlers.openQuery({ aad: NONE, channelId: NONE, data: NONE })).sealedQuery;
+  const query = { aad: NONE, channelId: NONE, data: NONE };
+  const seal = async () => (await handlers.openQueryFor({ query, responderIds: [] })).sealedQuery;
   const open = (key: Uint8Array, sealed: Uint8Array) =>
     aesGcm.decrypt(key, sealed.slice(-12), NONE, sealed.slice(0, -20));
   const [first, second] = [await seal(), await seal()];

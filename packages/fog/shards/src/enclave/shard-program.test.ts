@@ -33,11 +33,6 @@ test("a host can resend a query to a store, but cannot substitute the reply to a
   const again = await router.repeatQueryFor({ sealedQuery: first.sealedQuery, responderId: STORE });
   expect(again.messages[0]?.nonce).toBeGreaterThan(second.messages[0]!.nonce);
 
-  // The calls of release 0.2 address every store that has a session.
-  const broadcast = await router.openQuery(client.ask(10));
-  const repeated = await router.repeatQuery(broadcast.sealedQuery);
-  expect([broadcast.messages.length, repeated.messages.length]).toEqual([1, 1]);
-
   const { sealedQuery } = second;
   const wrong = router.collate({ sealedQuery, replies: await replyTo(first) });
   await expect(wrong).rejects.toMatchObject(refusal("StoreReply"));

@@ -123,11 +123,6 @@ export class ShardProgram<Query, Part> {
       openQueryFor: (query) => this.#openQuery(query),
       repeatQueryFor: ({ sealedQuery, responderId }) =>
         this.#encryptFor(responderId, this.#unseal(sealedQuery)),
-      openQuery: (query) => {
-        const { sealedQuery } = this.#openQuery({ query, responderIds: [] });
-        return { sealedQuery, ...this.#encryptForAll(sealedQuery) };
-      },
-      repeatQuery: (sealedQuery) => this.#encryptForAll(sealedQuery),
       collate: (replies) => this.#collate(replies),
       answerRouter: (messages) => this.#answerRouter(messages),
       answerClient: (query) => this.#answerClient(query),
@@ -171,12 +166,6 @@ export class ShardProgram<Query, Part> {
     return {
       messages: [endpoint.backendEncrypt(responderId, aad, storeQueryCodec.encode({ plaintext, id }))],
     };
-  }
-
-  #encryptForAll(sealedQuery: Uint8Array): RouterMessages {
-    const query = this.#unseal(sealedQuery);
-    const responderIds = this.endpoint().backendResponderIds();
-    return { messages: responderIds.flatMap((responderId) => this.#encryptFor(responderId, query).messages) };
   }
 
   #collate({ sealedQuery, replies }: ShardReplies): AttestedMessage {

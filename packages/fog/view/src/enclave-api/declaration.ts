@@ -14,18 +14,6 @@ export interface StoreSize {
 
 const storeSizeCodec: Codec<StoreSize> = message<StoreSize>("StoreSize", { capacity: f.uint32(1) });
 
-/** Records from the recovery database. The host can safely see them, because they are encrypted to their owners. */
-export interface NewRecords {
-  readonly records: readonly { readonly searchKey: Uint8Array; readonly payload: Uint8Array }[];
-}
-
-const newRecordsCodec: Codec<NewRecords> = message<NewRecords>("NewRecords", {
-  records: f.repeated(
-    1,
-    message<NewRecords["records"][number]>("NewRecord", { searchKey: f.bytes(1), payload: f.bytesView(2) }),
-  ),
-});
-
 /** Records in the layout of the map, which cross the enclave boundary without an object per record. */
 export interface PackedRecords {
   /** The concatenated search keys. */
@@ -52,15 +40,13 @@ const lostRecordsCodec: Codec<LostRecords> = message<LostRecords>("LostRecords",
 export const viewEnclave = defineEnclave({
   name: "fog view",
   productId: 3,
-  securityVersion: 13,
+  securityVersion: 14,
   calls: {
     ...shardCalls,
     /** Store: allocates the record map. Can be called only once. */
     makeRoom: call(storeSizeCodec, nothingCodec),
     /** Store: adds records. If one is invalid, none is added. */
     addPackedRecords: call(packedRecordsCodec, nothingCodec, { maxInput: 64 * MIB, isTransient: true }),
-    /** @deprecated Use `addPackedRecords`, which is faster. */
-    addRecords: call(newRecordsCodec, nothingCodec, { maxInput: 64 * MIB }),
     /** Store: removes records. Absent keys are ignored. */
     removeRecords: call(lostRecordsCodec, nothingCodec),
     /** Store: completes the bulk load of the records added so far. Later records are added one at a time. */

@@ -1,2 +1,2 @@
-export { type NewRecords, type PackedRecords, viewEnclave } from "./declaration.ts";
+export { type PackedRecords, viewEnclave } from "./declaration.ts";
 export { type StoreEvent, type StoreState, type ViewHeights, viewHeights } from "./store-state.ts";

@@ -22,10 +22,6 @@ enclaveMain({
         await service.addPacked(records);
         return NOTHING;
       },
-      async addRecords({ records }) {
-        await service.add(records);
-        return NOTHING;
-      },
       async removeRecords({ searchKeys }) {
         await service.remove(searchKeys);
         return NOTHING;

@@ -1,11 +1,17 @@
-import type { NewRecords, PackedRecords } from "../enclave-api/index.ts";
+import type { PackedRecords } from "../enclave-api/index.ts";
 import { RecordError } from "./error.ts";
 import { MAX_PAYLOAD_LENGTH, SLOT_LENGTH } from "./findings.ts";
 
 export const KEY_LENGTH = 16;
 
+/** A record from the recovery database. The host can safely see it, because it is encrypted to its owner. */
+export interface NewRecord {
+  readonly searchKey: Uint8Array;
+  readonly payload: Uint8Array;
+}
+
 /** Returns records in the layout of the map. @throws RecordError `KeyWrongSize`, `ValueTooLarge` */
-export function packRecords(records: NewRecords["records"]): PackedRecords {
+export function packRecords(records: readonly NewRecord[]): PackedRecords {
   const searchKeys = new Uint8Array(records.length * KEY_LENGTH);
   const slots = new Uint8Array(records.length * SLOT_LENGTH);
   for (const [i, { searchKey, payload }] of records.entries()) {

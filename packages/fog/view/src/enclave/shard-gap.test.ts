@@ -1,5 +1,6 @@
 import { SEARCH_CODES, viewAnswerCodec } from "@mobilecoin-ts/fog";
 import { expect, test } from "vitest";
+import { packRecords } from "./packed-records.ts";
 import { ViewService } from "./view-service.ts";
 
 const { found, notFound } = SEARCH_CODES;
@@ -13,7 +14,7 @@ const query = { lastEventId: 0n, searchKeys: [early.searchKey, late.searchKey] }
 async function queryStore(blockCount: bigint, records: readonly (typeof early)[]) {
   const store = new ViewService();
   await store.makeRoom(64);
-  await store.add(records);
+  await store.addPacked(packRecords(records));
   store.publish({ blockCount, blockTimestamp: 0n, knownBlockCount: 15n, knownTxOutCount: 0n, events: [] });
   return store.answer(query);
 }

@@ -30,7 +30,7 @@ const state: StoreState = {
 function storeOf(...records: ReturnType<typeof record>[]): ViewService {
   const service = new ViewService();
   service.makeRoom(64);
-  service.add(records);
+  service.addPacked(packRecords(records));
   service.publish(state);
   return service;
 }
@@ -133,7 +133,9 @@ test("rejects a query with too many keys", () => {
 
 test("accepts valid records until the store is full", () => {
   const service = new ViewService();
-  expect(() => service.add([record()])).toThrow(expect.objectContaining({ code: "EnclaveNotInitialized" }));
+  expect(() => service.addPacked(packRecords([record()]))).toThrow(
+    expect.objectContaining({ code: "EnclaveNotInitialized" }),
+  );
   service.makeRoom(64);
   const refused = [
     [{ ...record(), searchKey: new Uint8Array(15).fill(1) }, "KeyWrongSize"],
@@ -141,9 +143,9 @@ test("accepts valid records until the store is full", () => {
     [record(240), "ValueTooLarge"],
   ] as const;
   for (const [bad, code] of refused) {
-    expect(() => service.add([bad])).toThrow(expect.objectContaining({ code }));
+    expect(() => service.addPacked(packRecords([bad]))).toThrow(expect.objectContaining({ code }));
   }
-  expect(() => service.add(Array.from({ length: 1000 }, () => record()))).toThrow(
+  expect(() => service.addPacked(packRecords(Array.from({ length: 1000 }, () => record())))).toThrow(
     expect.objectContaining({ code: "MapOverflow" }),
   );
 });

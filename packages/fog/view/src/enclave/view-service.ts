@@ -2,7 +2,7 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { viewAnswerCodec, viewQueryAadCodec, viewQueryCodec } from "@mobilecoin-ts/fog";
 import type { ShardedService, ShardPart } from "@mobilecoin-ts/fog-shards/trusted";
 import { type Awaitable, mapResult, type PartitionThreads } from "@mobilecoin-ts/oblivious";
-import type { NewRecords, PackedRecords, StoreState } from "../enclave-api/index.ts";
+import type { PackedRecords, StoreState } from "../enclave-api/index.ts";
 import { commonHeight } from "./common-height.ts";
 import { RecordError } from "./error.ts";
 import { joinFindings, nothingFound } from "./findings.ts";
@@ -71,11 +71,6 @@ export class ViewService implements ShardedService<ViewRequest, ViewPart> {
     }
     this.#records = new RecordStore(capacity, this.#threads);
     return this.#records.opened;
-  }
-
-  /** @throws RecordError */
-  add(records: NewRecords["records"]): Awaitable<void> {
-    return this.#store.add(records);
   }
 
   /** @throws RecordError; ObliviousError `Argument` */

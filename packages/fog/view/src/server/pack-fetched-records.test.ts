@@ -2,11 +2,12 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { encryptedTxOutRecordCodec } from "@mobilecoin-ts/fog";
 import { f, message } from "@mobilecoin-ts/wire";
 import { expect, test, vi } from "vitest";
-import { packRecords } from "../enclave/packed-records.ts";
-import type { NewRecords } from "../enclave-api/index.ts";
+import { type NewRecord, packRecords } from "../enclave/packed-records.ts";
 import { packFetchedRecords } from "./pack-fetched-records.ts";
 
-const blockCodec = message<NewRecords>("Block", { records: f.repeated(1, encryptedTxOutRecordCodec) });
+const blockCodec = message<{ records: readonly NewRecord[] }>("Block", {
+  records: f.repeated(1, encryptedTxOutRecordCodec),
+});
 
 const record = (payloadLength: number, keyLength = 16) => ({
   searchKey: Uint8Array.from({ length: keyLength }, (_, i) => payloadLength + i + 1),

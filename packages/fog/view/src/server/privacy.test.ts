@@ -5,7 +5,7 @@ import { viewAnswerCodec, viewQueryAadCodec, viewQueryCodec } from "@mobilecoin-
 import { answerOf, type Shard, ShardRouter, singleStore } from "@mobilecoin-ts/fog-shards";
 import { createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { KEY_LENGTH } from "../enclave/packed-records.ts";
+import { KEY_LENGTH, packRecords } from "../enclave/packed-records.ts";
 import { TEST_AUTHORITY, testSite } from "../testing/test-site.ts";
 import { viewProgram } from "./view-server.ts";
 
@@ -48,7 +48,7 @@ async function startEnclave(responderId: string) {
 async function startStore(responderId: string, firstRecord: number): Promise<Shard> {
   const { calls } = await startEnclave(responderId);
   await calls.makeRoom({ capacity: 100 });
-  await calls.addRecords({ records: RECORDS.slice(firstRecord, firstRecord + 3) });
+  await calls.addPackedRecords(packRecords(RECORDS.slice(firstRecord, firstRecord + 3)));
   const blockCount = BigInt(firstRecord + 3);
   await calls.publish({
     blockCount,
@@ -126,9 +126,9 @@ test.each([
     const queries = queriesOf();
     if (!(queries instanceof ShardRouter)) {
       await router.calls.makeRoom({ capacity: 100 });
-      await router.calls.addRecords({ records: RECORDS });
+      await router.calls.addPackedRecords(packRecords(RECORDS));
       // Control: the check does detect keys, which the host legitimately passes in with the records.
-      expect(leaksOf(KEYS)).toEqual([`${ROUTER} in addRecords`]);
+      expect(leaksOf(KEYS)).toEqual([`${ROUTER} in addPackedRecords`]);
     }
     const ask = await startWallet(queries);
     // A session's first query triggers extra calls, and zero counters are omitted from the encoding.
