@@ -4,6 +4,12 @@
 export const EXCUSED_PROGRAMS: Readonly<Record<string, string>> = {
   "docs/reference/low-level-wallet.md": "the-low-level-wallet",
   "docs/reference/networks.md": "the-low-level-wallet",
+  "docs/sdk/api/tasks/react.md/block-7.tsx": "receipts-and-requests",
+  "docs/sdk/api/tasks/react.md/block-8.tsx": "receipts-and-requests",
+  "docs/sdk/api/tasks/receive.md/block-7.tsx": "receipts-and-requests",
+  "docs/sdk/api/tasks/receive.md/block-8.tsx": "receipts-and-requests",
+  "docs/sdk/migrate-chat.md": "receipts-and-requests",
+  "docs/sdk/receive.md": "receipts-and-requests",
 };
 
 /** The incompatible changes to the wallet service's routes, as `findOpenApiBreaks` reports them. */

@@ -1,6 +1,12 @@
-import { AccountKey, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
+import {
+  AccountKey,
+  CHANGE_SUBADDRESS,
+  GIFT_CODE_SUBADDRESS,
+  shortAddressHash,
+} from "@mobilecoin-ts/account";
 import { receiptCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test } from "vitest";
+import { groupPaidRequests } from "../account/paid-requests.ts";
 import { verifyReserve } from "../swaps/reserve-proof.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
@@ -82,6 +88,34 @@ test("a payment request is paid through its code, and matched by its id", async 
     kind: "sent",
     paymentRequestId: request.id,
   });
+});
+
+test("a request's payments are listed oldest first, without those to reserved subaddresses", async () => {
+  ledger.readTime = () => 100n;
+  for (const index of [7n, CHANGE_SUBADDRESS, GIFT_CODE_SUBADDRESS, 0n])
+    await (await payer.pay({ to: bob.subaddress(index), amount: 5n, paymentRequestId: 9n })).confirmed(
+      QUICKLY,
+    );
+  await (await payer.pay({ to: payee.address, amount: 5n })).confirmed(QUICKLY);
+  const counterparty = { addressHash: shortAddressHash(payer.address), contact: undefined };
+  const common = {
+    kind: "received",
+    time: 100n,
+    tokenId: 0n,
+    amount: 5n,
+    counterparty,
+    paymentRequestId: 9n,
+  };
+  const payments = [
+    { ...common, blockIndex: 2n, subaddressIndex: 7n },
+    { ...common, blockIndex: 5n, subaddressIndex: 0n },
+  ];
+  const snapshot = await payee.sync();
+  expect(snapshot.paidRequests()).toEqual(new Map([[9n, payments]]));
+  expect(snapshot.at(3n).paidRequests().get(9n)).toEqual(payments.slice(0, 1));
+  // A view-only wallet can have an earlier output without a key image, which the snapshot lists last.
+  const [first, ...rest] = snapshot.outputs;
+  expect(groupPaidRequests([...rest, first!]).get(9n)).toEqual(payments);
 });
 
 test("a proof of reserve shows anyone an output and whether it is spent", async () => {
