@@ -143,13 +143,13 @@ export class PaymentSender extends ExternalStore<SenderState> {
     void this.#send(idempotencyKey, call.send, check);
   }
 
-  readonly retry = (check: PaymentCheck): void => {
+  readonly retry = (): void => {
     const key = this.#key;
     const state = this.read();
     const isOpen = state.status === "unknown" || state.status === "unpaid";
     if (key === undefined || !isOpen || state.payment?.isCancelRequested || wasCancelled(state)) return;
     const known = { own: this.#call, shownTermsId: this.#shownTermsId };
-    void this.#send(key, (hooks) => repeatCall(this.#wallet, key, known, { ...hooks, isRetry: true }), check);
+    void this.#send(key, (hooks) => repeatCall(this.#wallet, key, known, { ...hooks, isRetry: true }));
   };
 
   readonly cancel = async (...args: readonly unknown[]): Promise<void> => {
@@ -199,7 +199,7 @@ export class PaymentSender extends ExternalStore<SenderState> {
     this.#wasReportedUnknown = false;
   }
 
-  async #send(key: string, send: PaymentCall["send"], check: PaymentCheck): Promise<void> {
+  async #send(key: string, send: PaymentCall["send"], check?: PaymentCheck): Promise<void> {
     this.#generation++;
     this.#calls++;
     const payment = key === this.#key ? this.read().payment : undefined;
