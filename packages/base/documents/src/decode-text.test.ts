@@ -42,6 +42,8 @@ describe("decodeText", () => {
     expect(decodeText(new Uint8Array())).toBe("");
     expect(decodeText(utf8("\uFEFF"))).toBe("");
     expect(decodeText(utf8("\uFEFF\uFEFF{}"))).toBe("{}");
+    expect(decodeText(utf8("\uFEFF\uFEFF\uFEFFa"))).toBe("a");
+    expect(decodeText(utf8("a\uFEFFb"))).toBe("a\uFEFFb");
   });
 
   it("reports the file and position of a character in a legacy code page", () => {
@@ -63,6 +65,7 @@ describe("decodeText", () => {
     expect(error.message).toMatch(/save (it|the file) with UTF-8 encoding$/);
     expect(error.message.replaceAll("\0", "")).not.toContain("hunter");
     expect(error.cause).toBeUndefined();
+    expect(error.code).toBe("Malformed");
   });
 
   it("rejects data that is not text", () => {

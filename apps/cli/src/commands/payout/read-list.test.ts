@@ -98,6 +98,7 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["UTF-16 without a BOM", Buffer.from(CLEAN, "utf16le"), /not a text file/],
   ["Windows-1252 after a UTF-8 BOM", Buffer.from(`\xef\xbb\xbf\x80\n${CLEAN}`, "latin1"), /not a text file/],
   ["truncated UTF-16", Buffer.from(`\uFEFF${CLEAN}`, "utf16le").subarray(0, -1), /not a text file/],
+  ["a NUL byte", CLEAN.replace("Ben", "B\0n"), /not a text file/],
   ["an empty file", "", /no header/],
   ["too many rows", `address,amount\n${"a,1\n".repeat(5001)}`, /more than 5000 rows/],
 ])("rejects %s", (_, content, message) => expect(() => read(content)).toThrow(message));
