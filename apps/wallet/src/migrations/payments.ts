@@ -91,8 +91,10 @@ export async function migratePayments(migration: Migration): Promise<void> {
     if (entry !== undefined && entry.note === undefined && note !== undefined)
       await notes.set(entry.noteKey, note);
   }
-  // The user has already seen the older failures.
-  const seen = [...journal].filter(({ id, status }) => status.state === "void" && !unseen.has(id));
+  // The user has already seen the older failures. Without `sent`, an interrupted run has dismissed them and deleted it.
+  const seen = sent
+    ? [...journal].filter(({ id, status }) => status.state === "void" && !unseen.has(id))
+    : [];
   await record.change((current) => ({
     ...current,
     alertsFrom: current.alertsFrom ?? since,
