@@ -1,4 +1,5 @@
 // Creates a store with a long history by copying one real payment, because signing each one would take hours.
+
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
@@ -8,7 +9,11 @@ import { memoryStore, openWallet, SealedStore, type Store } from "@mobilecoin-ts
 import { HistoryArchive } from "../../packages/wallet/sdk/src/account/archive/history-archive.ts";
 import { SpentHistory } from "../../packages/wallet/sdk/src/account/archive/spent-history.ts";
 import { ACCOUNT_STATE, recordIdOf } from "../../packages/wallet/sdk/src/account/state/account-records.ts";
-import { decodeStoredState, StateEncoder } from "../../packages/wallet/sdk/src/account/state/stored-state.ts";
+import {
+  decodeStoredState,
+  joinPieces,
+  StateEncoder,
+} from "../../packages/wallet/sdk/src/account/state/stored-state.ts";
 import { openRecords } from "../../packages/wallet/sdk/src/files/lmdb-store.ts";
 import { PAYMENT } from "../../packages/wallet/sdk/src/payments/journal/journal-index.ts";
 import { matchKeys } from "../../packages/wallet/sdk/src/payments/journal/payment-keys-index.ts";
@@ -76,7 +81,7 @@ export async function createPastPayments(
       firstBlock,
     });
     await source.sync({});
-    const state = { ...decodeStoredState(view, source.store()!), history: history.stored };
+    const state = { ...decodeStoredState(view, joinPieces(source.storedPieces())), history: history.stored };
     await records.replace(
       ACCOUNT_STATE,
       recordIdOf(network !== ledger),

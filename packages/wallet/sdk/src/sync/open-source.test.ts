@@ -37,7 +37,10 @@ test("rejects a gap limit of the wrong type or sign, and treats null as omitted"
 test("keeps the subaddresses that a larger gap limit has stored", () => {
   const view = account.viewAccountKey();
   const restore = (stored?: Uint8Array) =>
-    decodeStoredState(view, openSource(fog, { account, subaddresses: [], gapLimit: 1000n, stored }).store()!);
+    decodeStoredState(
+      view,
+      joinPieces(openSource(fog, { account, subaddresses: [], gapLimit: 1000n, stored }).storedPieces()),
+    );
   const subaddresses = [{ from: 0n, to: 5000n }];
   const state = restore();
   const stored = joinPieces(new StateEncoder(view, state).piecesOf({ ...state, subaddresses }));

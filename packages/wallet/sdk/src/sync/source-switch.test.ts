@@ -47,7 +47,7 @@ test("a view-only state that an older release synced over Fog finds earlier spen
   const overFog = openSource(ledger.fog, { ...options, account: view });
   await overFog.sync({});
   const state = {
-    ...decodeStoredState(view, overFog.store()!),
+    ...decodeStoredState(view, joinPieces(overFog.storedPieces())),
     firstUnlogged: undefined,
     logLink: undefined,
   };

@@ -74,13 +74,15 @@ describe("a wallet over Fog", () => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.tuple(events, fed), { maxLength: 8 }), async (blocks) => {
         network = await MemoryFogNetwork.create();
+        // A first sync reads the ledger's first output, and would wait for Fog to have one.
+        network.fund(stranger, [1n]);
         network.isHeldBack = true;
         const options = { subaddresses: [400n], gapLimit: 3n, store: memoryStore() };
         const { fog, full } = await both(alice, options);
         const hintFor = (address: PublicAddress) =>
           network.hintFor(isChange(address) ? alice.defaultSubaddress : address);
         /** The state of the full-ledger wallet after each block. */
-        const known = [full.snapshot.outputs];
+        const known = [full.snapshot.outputs, (await full.sync()).outputs];
         for (const [happening, { view, ledger }] of blocks) {
           let unspent: readonly WalletTxOut[] = full.snapshot.outputs.filter(
             ({ spentIn }) => spentIn === undefined,

@@ -26,7 +26,7 @@ describe.each(["a ledger", "Fog"])("spent history over %s", (over) => {
     await source.sync({});
     network.append([], [source.outputs.outputs[1]!.keyImage]);
     await source.sync({});
-    return { network, open, source, state: decodeStoredState(view, source.store()!) };
+    return { network, open, source, state: decodeStoredState(view, joinPieces(source.storedPieces())) };
   }
 
   test("is found by key and by block, in chunks and among recent entries", async () => {
@@ -69,7 +69,7 @@ describe.each(["a ledger", "Fog"])("spent history over %s", (over) => {
     ]);
     expect(reopened.outputs.blockOf(new Uint8Array(32).fill(1))).toBeUndefined();
     expect(reopened.outputs.maySpendIn(3n)).toBe(false);
-    expect(reopened.store()).toBeDefined();
+    expect(joinPieces(reopened.storedPieces()).length).toBeGreaterThan(0);
     expect(() => snapshot.outputs).toThrow(expect.objectContaining({ code: "StoredState" }));
   });
 
@@ -86,7 +86,7 @@ describe.each(["a ledger", "Fog"])("spent history over %s", (over) => {
     test("leaves the Fog client, and is not added again if its blocks are read again", async () => {
       const { network, open, source, state } = await setUp();
       expect(state.history.spent).toHaveLength(1);
-      const reopened = open(source.store());
+      const reopened = open(joinPieces(source.storedPieces()));
       const polls = vi.spyOn(KeyImagePoller.prototype, "query");
       await reopened.recover?.({});
       await reopened.sync({});
@@ -95,7 +95,7 @@ describe.each(["a ledger", "Fog"])("spent history over %s", (over) => {
       // Only the recovery checks the spent output again.
       expect(polls.mock.calls.map(([keyImages]) => keyImages.length)).toEqual([2, 1]);
       expect(reopened.outputs.outputs).toEqual(source.outputs.outputs);
-      const fog = Buffer.from(decodeStoredState(view, reopened.store()!).fog!);
+      const fog = Buffer.from(decodeStoredState(view, joinPieces(reopened.storedPieces())).fog!);
       expect(source.outputs.outputs.map(({ txOut }) => fog.includes(Buffer.from(txOut.publicKey)))).toEqual([
         true,
         false,

@@ -4,6 +4,7 @@ import { blockVersion, createTxOut, type TxOut } from "@mobilecoin-ts/transactio
 import { describe, expect, test, vi } from "vitest";
 import { openSource } from "../../sync/open-source.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
+import { joinPieces } from "./stored-state.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
 const UNTRACKED = 5000n;
@@ -44,7 +45,7 @@ describe.each([
     const synced = async () => {
       const source = open();
       await source.sync({});
-      return [source, open(source.store())];
+      return [source, open(joinPieces(source.storedPieces()))];
     };
     return { network, pay, synced };
   }

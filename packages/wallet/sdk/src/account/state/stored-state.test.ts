@@ -7,6 +7,7 @@ import { openSource } from "../../sync/open-source.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
+import { joinPieces } from "./stored-state.ts";
 import { WalletState } from "./wallet-state.ts";
 
 const account = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
@@ -62,7 +63,7 @@ describe("a stored wallet state", () => {
     const options = { account, subaddresses: [], gapLimit: undefined };
     const source = openSource(ledger, { ...options, stored: undefined });
     await source.sync({});
-    const mismatched = openSource(other, { ...options, stored: source.store() });
+    const mismatched = openSource(other, { ...options, stored: joinPieces(source.storedPieces()) });
     await expect(mismatched.sync({})).rejects.toMatchObject({ code: "StoredState" });
   });
 
@@ -94,7 +95,7 @@ test.each(["ledger", "viewOnly", "fog"])("the %s state of release 0.2 is migrate
       stored,
     });
   const migrated = open(releasedBytes(name));
-  for (const { outputs } of [migrated, open(migrated.store())]) {
+  for (const { outputs } of [migrated, open(joinPieces(migrated.storedPieces()))]) {
     expect(outputs.blockCount).toBe(5n);
     expect(outputs.coverage.kind).toBe(name === "fog" ? "fogOnly" : "allBlocks");
     expect(outputs.outputs.map(({ amount, spentIn }) => [amount.value, spentIn])).toEqual([

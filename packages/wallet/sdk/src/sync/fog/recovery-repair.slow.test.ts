@@ -253,7 +253,7 @@ test("a recovery continues a scan that an earlier release completed, and keeps i
     return source;
   };
   const view = account.viewAccountKey();
-  const state = decodeStoredState(view, (await recover(undefined)).store()!);
+  const state = decodeStoredState(view, joinPieces((await recover(undefined)).storedPieces()));
   const recovery = new StateEncoder(view).piecesOf({ ...EMPTY_STATE, blockCount: 2n, firstBlock: 0n });
   const released = joinPieces(
     new StateEncoder(view).piecesOf({ ...state, recovery, recoveryCount: undefined, continuesAt: undefined }),

@@ -201,10 +201,6 @@ export class WatchSource implements AccountSource {
     this.outputs.lookAt(subaddresses);
   }
 
-  store(): Uint8Array {
-    return this.outputs.store();
-  }
-
   storedPieces(): ReturnType<WalletState["storedPieces"]> {
     return this.outputs.storedPieces();
   }

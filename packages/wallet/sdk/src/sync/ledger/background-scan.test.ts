@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import type { AccountSource } from "../../account/account-source.ts";
+import { joinPieces } from "../../account/state/stored-state.ts";
 import { WalletState } from "../../account/state/wallet-state.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import { MemoryLedger } from "../../testing/memory-ledger.ts";
@@ -121,7 +122,7 @@ test("a gap finishes no check, and a restart continues at the gap", async () => 
   expect(source.outputs.spendChecks.position).toBe(7n);
 
   archive.missing = -1n;
-  const reopened = await open(account, source.store());
+  const reopened = await open(account, joinPieces(source.storedPieces()));
   expect(reopened.outputs.spendChecks.list().map(({ next }) => next)).toEqual([7n, 2n]);
   expect(reopened.outputs.spendChecks.findRange()).toEqual({ from: 2n, to: 10n });
   expect(reopened.outputs.spendable()).toEqual([]);
@@ -153,13 +154,13 @@ test("a signer's key images are checked once, and survive a restart", async () =
       code: "ForeignAnswer",
     });
 
-  const reopened = await open(view, source.store());
+  const reopened = await open(view, joinPieces(source.storedPieces()));
   expect(reopened.outputs.listUnsigned().map(({ subaddressIndex }) => subaddressIndex)).toEqual([5001n]);
   expect(reopened.outputs.awaitsSpendIn(2n)).toBe(true);
   await scan(reopened);
   expect(listSpends(reopened)).toEqual([6n, 11n]);
   // Another source would not pass its blocks' key images to the checks.
-  expect(new WalletState(view, [], 0n, source.store()).spendChecks.size).toBe(0);
+  expect(new WalletState(view, [], 0n, joinPieces(source.storedPieces())).spendChecks.size).toBe(0);
 });
 
 test("checks share the scan that completes an import", async () => {

@@ -75,13 +75,15 @@ describe.each(["an unverified deposit", "an untracked subaddress"])("%s", (trigg
         const { ledger, blocks, store, open, learn } = await setUp(kind);
         const initial = new WalletState(keys, [], 1n);
         if (start !== "a new state") for (const block of blocks) initial.apply(block);
-        const first = open(initial.store());
+        const first = open(joinPieces(initial.storedPieces()));
         await first.sync({});
-        expect(first.store()!.length).toBeLessThan(kind === "a local ledger" ? 2000 : 68_000);
-        expect(decodeStoredState(view, first.store()!).firstUnlogged).toBe(2n);
+        expect(joinPieces(first.storedPieces()).length).toBeLessThan(
+          kind === "a local ledger" ? 2000 : 68_000,
+        );
+        expect(decodeStoredState(view, joinPieces(first.storedPieces())).firstUnlogged).toBe(2n);
         expect(await store.names("")).toHaveLength(kind === "a store" ? 5 : 0);
 
-        const source = open(first.store());
+        const source = open(joinPieces(first.storedPieces()));
         await source.sync({});
         const reads = vi.spyOn(ledger, "blocks");
         const seen: unknown[] = [];
@@ -99,7 +101,7 @@ describe.each(["an unverified deposit", "an untracked subaddress"])("%s", (trigg
     const { ledger, txos, open } = await setUp("a local ledger");
     const source = open();
     await source.sync({});
-    const state = new WalletState(keys, [UNTRACKED], 1n, source.store());
+    const state = new WalletState(keys, [UNTRACKED], 1n, joinPieces(source.storedPieces()));
     expect(await state.completeKeyImageLog({ blocks: (start) => ledger.blocks(start, 3n) })).toBe(3n);
     expect(state.hasCompleteLog).toBe(false);
     expect(await state.completeKeyImageLog(ledger)).toBeUndefined();
@@ -126,7 +128,7 @@ describe.each(["an unverified deposit", "an untracked subaddress"])("%s", (trigg
       yield* blocks.filter(({ index }) => index !== 4n);
     });
     await expect(learn(source)).rejects.toMatchObject({ code: "NodeUnavailable" });
-    const reopened = open(source.store());
+    const reopened = open(joinPieces(source.storedPieces()));
     expect(reopened.outputs.spendable()).toEqual([]);
     expect(reopened.outputs.unverified).toHaveLength(2);
     await learn(reopened);
@@ -173,10 +175,10 @@ test("the first sync finds a spend that is missing from an older release's log",
   const { ledger, blocks } = await createChain(0n, new MemoryLedger(), 1);
   const old = new WalletState(view, [], 1n);
   for (const block of blocks) old.apply(block.index < 6n ? { ...block, keyImages: [] } : block);
-  const state = { ...decodeStoredState(view, old.store()), firstUnlogged: undefined };
+  const state = { ...decodeStoredState(view, joinPieces(old.storedPieces())), firstUnlogged: undefined };
   const open = (stored?: Uint8Array) =>
     openSource(ledger, { account, subaddresses: [], gapLimit: 1n, stored });
-  const source = open(open(joinPieces(new StateEncoder(view).piecesOf(state))).store());
+  const source = open(joinPieces(open(joinPieces(new StateEncoder(view).piecesOf(state))).storedPieces()));
   await source.sync({});
   expect(source.outputs.outputs).toMatchObject(EXPECTED);
 });
@@ -185,7 +187,9 @@ test("a standalone state rejects key images that its log does not cover", async 
   const { ledger, txos } = await createChain(0n);
   const source = openSource(ledger, { account: view, subaddresses: [], gapLimit: 1n, stored: undefined });
   await source.sync({});
-  expect(() => new WalletState(view, [], 1n, source.store()).verify(txos)).toThrow("since block 2");
+  expect(() => new WalletState(view, [], 1n, joinPieces(source.storedPieces())).verify(txos)).toThrow(
+    "since block 2",
+  );
 });
 
 test.each([

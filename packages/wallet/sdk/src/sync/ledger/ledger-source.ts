@@ -300,10 +300,6 @@ export class LedgerSource implements AccountSource {
     if (this.outputs.revision !== revision) this.#startChecks();
   }
 
-  store(): Uint8Array {
-    return this.outputs.store();
-  }
-
   storedPieces(): readonly ContentPiece[] {
     return this.outputs.storedPieces();
   }
