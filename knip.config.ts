@@ -38,6 +38,7 @@ const config: KnipConfig = {
   workspaces: {
     ".": {
       entry: [
+        "entries/**/*.ts",
         "scripts/*.{ts,mjs}",
         "scripts/apps/{main,draw-icons,draw-tour}.ts",
         "scripts/apps/screenshots.ts",

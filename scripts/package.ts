@@ -28,7 +28,7 @@ const release =
 
 if (!options.prepare && updateRootManifest(root)) {
   process.stdout.write(
-    "Updated package.json with the commands and dependencies of all packages. Commit the change.\n",
+    "Updated package.json with the current entry points, commands and dependencies. Commit the change.\n",
   );
 }
 const packages = readWorkspace(root);

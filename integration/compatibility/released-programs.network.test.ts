@@ -6,15 +6,20 @@ import { findTypeErrors, PROGRAMS_FILE, recordedProgramsSchema } from "../record
 import { EXCUSED_PROGRAMS } from "./excused.ts";
 import { PREVIOUS_RELEASE, readCompressedJson } from "./released.ts";
 
-const { runnable, sources, typeErrors } = recordedProgramsSchema.parse(
-  readCompressedJson(PREVIOUS_RELEASE, PROGRAMS_FILE),
+/** Replaces the names of private workspaces with the full package's subpaths, so that only public names resolve. */
+const importPublished = (code: string) => code.replace(/"@(?=mobilecoin-ts\/(?!client\b))/g, '"');
+
+const recorded = recordedProgramsSchema.parse(readCompressedJson(PREVIOUS_RELEASE, PROGRAMS_FILE));
+const runnable = recorded.runnable.map((program) => ({ ...program, code: importPublished(program.code) }));
+const sources = Object.fromEntries(
+  Object.entries(recorded.sources).map(([path, code]) => [path, importPublished(code)]),
 );
 
 test("every program still compiles and runs, unless an upgrade step excuses it", async () => {
   const planted = "planted.ts(1,10): error TS2305";
   const errors = findTypeErrors({ ...sources, "planted.ts": 'export { missing } from "mobilecoin-ts/sdk";' });
   expect(errors.delete(planted), "the compiler did not check the imports").toBe(true);
-  for (const known of typeErrors) errors.delete(known);
+  for (const known of recorded.typeErrors) errors.delete(known);
 
   await using devnet = await createDevnet();
   const failures = [...errors, ...(await runPrograms(runnable, devnet.url))];

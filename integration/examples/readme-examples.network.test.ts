@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { createDevnet } from "@mobilecoin-ts/devnet/testing";
 import { beforeAll, describe, expect, test } from "vitest";
-import { createScratchDirectory } from "../../scripts/release/type-program.ts";
+import { createScratchDirectory } from "../../scripts/release/scratch-directory.ts";
 import {
   listPrograms,
   readCodeBlocks,

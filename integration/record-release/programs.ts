@@ -4,10 +4,11 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, matchesGlob } from "node:path";
 import { transformSync } from "esbuild";
 import { z } from "zod";
-import { createScratchDirectory } from "../../scripts/release/type-program.ts";
+import { createScratchDirectory } from "../../scripts/release/scratch-directory.ts";
+import { USER_PAGES } from "../../scripts/release/user-docs.ts";
 import {
   createProgram,
-  linkToWorkspace,
+  linkToSources,
   listPrograms,
   programSchema,
   readCodeBlocks,
@@ -16,17 +17,6 @@ import {
 } from "../../testkit/docs/programs.ts";
 
 export const PROGRAMS_FILE = "programs.json.zst";
-
-/** The pages whose programs the compatibility policy covers. See docs/releases.md. */
-const USER_PAGES = [
-  "README.md",
-  "docs/*.md",
-  "docs/{operators,reference,sdk,wallet-service}/**/*.md",
-  "examples/**/*.md",
-  "packages/{protocol,wallet}/*/README.md",
-  "packages/devnet/README.md",
-  "packages/base/{crypto,curve,wire}/README.md",
-];
 
 const root = join(import.meta.dirname, "../..");
 
@@ -83,8 +73,9 @@ export function findTypeErrors(sources: Sources): Map<string, string> {
   const config = { extends: join(root, "tsconfig.json"), compilerOptions, include: ["**/*"], exclude: [] };
   writeFileSync(join(scratch.path, "tsconfig.json"), JSON.stringify(config));
   for (const [path, code] of Object.entries(sources)) {
-    mkdirSync(dirname(join(scratch.path, path)), { recursive: true });
-    writeFileSync(join(scratch.path, path), linkToWorkspace(code));
+    const file = join(scratch.path, path);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, linkToSources(code, dirname(file)));
   }
 
   const tsc = join(root, "node_modules/typescript/bin/tsc");

@@ -19,7 +19,7 @@ const ALLOWED: ReadonlyMap<string, readonly string[]> = new Map([
   ["conformance", []],
 ]);
 
-const PRODUCT = ["apps", "bin", "examples", "packages"];
+const PRODUCT = ["apps", "bin", "entries", "examples", "packages"];
 
 /** Packages build and test their WebAssembly kernels with this tooling. */
 const KERNEL_TOOLS = "scripts/kernel/";

@@ -24,14 +24,6 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
  */
 const RESTRICTED_PACKAGES: ReadonlyMap<string, readonly string[]> = new Map([["sdk", ["base", "protocol"]]]);
 
-/**
- * Previously released entry points that may import from a higher layer, because they only re-export code that has moved
- * there.
- */
-const REEXPORTS: ReadonlySet<string> = new Set([
-  "packages/protocol/ledger/src/store/index.ts @mobilecoin-ts/ledger-store",
-]);
-
 /** The directories of Node.js-only entry points in portable packages. */
 const NODE_DIRECTORIES = ["src/files/"];
 
@@ -89,9 +81,7 @@ export function violationsIn(file: SourceFile, packages: readonly Package[]): st
   const breaches: string[] = [];
   for (const specifier of importsOf(file.source)) {
     if (specifier.startsWith(SCOPE)) {
-      const breach = REEXPORTS.has(`${file.path} ${specifier}`)
-        ? undefined
-        : importViolation(own, specifier, packages, isForNode);
+      const breach = importViolation(own, specifier, packages, isForNode);
       if (breach !== undefined) breaches.push(`${file.path} imports ${specifier}, ${breach}`);
     } else if (specifier.startsWith("..") && escapes(inside, specifier) && !(isTest && isTool(specifier))) {
       breaches.push(`${file.path} imports ${specifier}, which is outside its package`);
@@ -198,7 +188,7 @@ export function checkLayers(root: string): string[] {
       .flatMap((path) => {
         const source = readFileSync(join(root, path), "utf8");
         for (const specifier of path.endsWith(".test.ts") ? [] : importsOf(source)) {
-          if (!specifier.startsWith(SCOPE) || REEXPORTS.has(`${path} ${specifier}`)) continue;
+          if (!specifier.startsWith(SCOPE)) continue;
           imports.get(own.name)?.add(specifier.slice(SCOPE.length).split("/")[0] ?? "");
         }
         return violationsIn({ path, source }, packages);

@@ -72,7 +72,7 @@ test("an example imports from the full package only if it needs a name that the 
 });
 
 test("every SDK example type-checks alone", () => {
-  // The directory is inside the repository, so that imports resolve through the `exports` of the workspace's packages.
+  // The directory is inside the repository, so that imports resolve through the client's `exports` and tsconfig.json's `paths`.
   // The installed packages' declarations are emitted from these entry points, so they have the same names and types.
   mkdirSync(join(root, ".state"), { recursive: true });
   const directory = mkdtempSync(join(root, ".state/sdk-examples-"));
@@ -81,9 +81,8 @@ test("every SDK example type-checks alone", () => {
   const config = { extends: join(root, "tsconfig.json"), include: ["*.ts"], exclude: [] };
   writeFileSync(join(directory, "tsconfig.json"), JSON.stringify(config));
   for (const { name, code = "" } of examples) {
-    const linked = code.replaceAll('"mobilecoin-ts/', '"@mobilecoin-ts/');
     // The export makes each example a module, so that it cannot use the variables of another one.
-    writeFileSync(join(directory, `${name}.ts`), `${linked}export {};\n`);
+    writeFileSync(join(directory, `${name}.ts`), `${code}export {};\n`);
   }
 
   const tsc = join(root, "node_modules/typescript/bin/tsc");

@@ -18,6 +18,7 @@ import { licencesOf } from "../apps/licences.ts";
 import { pageFile, WORKER_STARTER, withWorkerInside } from "./browser.ts";
 import type { Build } from "./build.ts";
 import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
+import { ENTRIES_DIRECTORY, listPublicEntries } from "./public-entries.ts";
 import { addPrelude, builtPath as builtPathInPackage, pathTo } from "./published.ts";
 import { REACT_NATIVE_MODULES } from "./react-native.ts";
 import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } from "./workspace.ts";
@@ -69,6 +70,7 @@ export async function compileWorkspace(
   writeDeclarations(root, {
     entries: new Map(entries),
     programs: [
+      ...listPublicEntries(root, packages).values(),
       ...commands,
       ...replacements,
       ...programs.filter((path) => !isEnclave(path)),
@@ -79,6 +81,7 @@ export async function compileWorkspace(
 
   const builtPath = (path: string): string => {
     if (path.startsWith(NODE_22_POLYFILL)) return posix.basename(path);
+    if (path.startsWith(`${ENTRIES_DIRECTORY}/`)) return path;
     const own = packages.find((candidate) => path.startsWith(`${candidate.folder}/src/`));
     if (own === undefined) throw new Error(`${path} does not belong to a package`);
     return own.name + path.slice(`${own.folder}/src`.length);

@@ -7,9 +7,9 @@ import { readManifest, readWorkspace } from "./workspace.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-test("the root manifest lists the commands and dependencies of all packages", () => {
+test("the root manifest lists the public entry points, and the commands and dependencies of all packages", () => {
   const manifest = readManifest(root);
-  const fields = combinedManifestFields(manifest, readWorkspace(root));
+  const fields = combinedManifestFields(root);
   expect(manifest, "package.json is out of date; run: npm run generate").toEqual({ ...manifest, ...fields });
 });
 

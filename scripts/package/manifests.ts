@@ -1,9 +1,10 @@
 /**
  * The manifests of the published packages. The combined package uses the root manifest, because npm reads that file
- * directly for installs from git. Its commands and dependencies are derived from the workspace.
+ * directly for installs from git. Its entry points, commands and dependencies are derived from the workspace.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { ENTRIES_DIRECTORY, listPublicEntries } from "./public-entries.ts";
 import { BUILT_FOLDER, builtPath } from "./published.ts";
 import { type Manifest, readManifest, readWorkspace, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
@@ -18,16 +19,20 @@ const NODE_TYPES = "@types/node";
 
 type Entries = Readonly<Record<string, string>>;
 type Peers = "peerDependencies" | "peerDependenciesMeta";
-type Parts = Required<Pick<Manifest, "bin" | "react-native" | "dependencies" | "devDependencies" | Peers>>;
+type Parts = Required<
+  Pick<Manifest, "bin" | "exports" | "react-native" | "dependencies" | "devDependencies" | Peers>
+>;
 
 /**
- * Returns the manifest fields that the combined package needs: the commands, React Native overrides and dependencies of
- * all packages.
+ * Returns the manifest fields that the combined package needs: the public entry points, and the commands, React Native
+ * overrides and dependencies of all packages.
  *
  * @throws Error if two packages require different versions of a dependency.
  */
-export function combinedManifestFields(root: Manifest, packages: readonly WorkspacePackage[]): Parts {
-  const tools = { ...root.devDependencies, ...root.dependencies };
+export function combinedManifestFields(root: string): Parts {
+  const packages = readWorkspace(root);
+  const { dependencies, devDependencies } = readManifest(root);
+  const tools = { ...devDependencies, ...dependencies };
   const wanted = new Map<string, string>();
   const want = (name: string, range: string): void => {
     const other = wanted.get(name) ?? range;
@@ -43,8 +48,15 @@ export function combinedManifestFields(root: Manifest, packages: readonly Worksp
   want(NODE_TYPES, tools[NODE_TYPES] ?? "*");
   const peers = inOrder(packages.flatMap(({ manifest }) => Object.entries(manifest.peerDependencies ?? {})));
   const commands = packages.flatMap(({ manifest }) => Object.keys(manifest.bin ?? {}));
+  const entries = [...listPublicEntries(root, packages).keys()];
+  const locateEntry = (entry: string): string => `./${BUILT_FOLDER}/${ENTRIES_DIRECTORY}/${entry}.js`;
   return {
     bin: Object.fromEntries(commands.map((command) => [command, `${COMMANDS_FOLDER}/${command}.mjs`])),
+    exports: {
+      ".": locateEntry("client"),
+      ...Object.fromEntries(entries.map((entry) => [`./${entry}`, locateEntry(entry)])),
+      "./package.json": "./package.json",
+    },
     "react-native": Object.fromEntries(packages.flatMap(listReplacements)),
     dependencies: inOrder(wanted),
     devDependencies: inOrder(Object.entries(tools).filter(([name]) => !wanted.has(name))),
@@ -68,14 +80,14 @@ const inOrder = (entries: Iterable<readonly [string, string]>): Entries =>
 /** Updates the root manifest and its entry in the lockfile. Returns whether anything changed. */
 export function updateRootManifest(root: string): boolean {
   const manifest = readManifest(root);
-  const parts = combinedManifestFields(manifest, readWorkspace(root));
+  const parts = combinedManifestFields(root);
   const updated = { ...manifest, ...parts };
   if (JSON.stringify(updated) === JSON.stringify(manifest)) return false;
   writeJson(join(root, "package.json"), updated);
   const lockfile = join(root, "package-lock.json");
   const lock = JSON.parse(readFileSync(lockfile, "utf8"));
   const { name, version, license, workspaces } = lock.packages[""];
-  const { "react-native": _, ...listed } = parts;
+  const { exports: _exports, "react-native": _overrides, ...listed } = parts;
   lock.packages[""] = { name, version, license, workspaces, ...listed, engines: manifest.engines };
   writeJson(lockfile, lock);
   return true;

@@ -27,12 +27,24 @@ const build = {
   ]),
 };
 
-test("packages in the combined package import each other through its entry points", () => {
+test("packages in the combined package import each other through entry points that users cannot import", () => {
   const files = combinedPackageFiles("/", build, [wire, ledger]);
   expect(files.get("wire/index.js")).toBe('export * from "./codec.js";\n');
-  expect(files.get("ledger/store/index.js")).toContain('from "../../entries/wire.js"');
-  expect(files.get("entries/ledger/store.js")).toBe('export * from "../../ledger/store/index.js";\n');
-  expect(files.get("entries/ledger/store.d.ts")).toBe(files.get("entries/ledger/store.js"));
+  expect(files.get("ledger/store/index.js")).toContain('from "../../internal-entries/wire.js"');
+  expect(files.get("internal-entries/ledger/store.js")).toBe(
+    'export * from "../../ledger/store/index.js";\n',
+  );
+  expect(files.get("internal-entries/ledger/store.d.ts")).toBe(files.get("internal-entries/ledger/store.js"));
+  expect([...files.keys()].filter((path) => path.startsWith("entries/"))).toEqual([]);
+});
+
+test("the client's entry points are published whole, except for internal ones", () => {
+  const client = packageOf("client", { ".": "./src/index.ts", "./internal/node": "./src/node.ts" });
+  const files = combinedPackageFiles("/", build, [client]);
+  expect([...files].filter(([path]) => path.startsWith("entries/"))).toEqual([
+    ["entries/client.js", 'export * from "../client/index.js";\n'],
+    ["entries/client.d.ts", 'export * from "../client/index.js";\n'],
+  ]);
 });
 
 test("files import polyfills and type libraries, and reference built entry points", () => {

@@ -6,7 +6,8 @@ import { posix } from "node:path";
 import type { Build } from "./build.ts";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
 import { withLateBuiltins } from "./node-version.ts";
-import { entriesOf, isInternalEntry, SCOPE, type WorkspacePackage } from "./workspace.ts";
+import { ENTRIES_DIRECTORY, listPublicEntries } from "./public-entries.ts";
+import { entriesOf, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
 /** A package's files, by path relative to its build directory. */
 export type PackageFiles = ReadonlyMap<string, string | Uint8Array>;
@@ -14,10 +15,7 @@ export type PackageFiles = ReadonlyMap<string, string | Uint8Array>;
 /** The directory of the built files in a package. */
 export const BUILT_FOLDER = "lib";
 
-/** The combined package's directory of public entry points, within the built files. */
-const ENTRIES_DIRECTORY = "entries";
-
-/** The directory of internal entry points. The manifest does not export it, so users cannot import them. */
+/** The directory of the workspace's entry points. The manifest does not export it, so users cannot import them. */
 const INTERNAL_ENTRIES_DIRECTORY = "internal-entries";
 
 /**
@@ -52,10 +50,7 @@ export function builtPath(source: string): string {
     .replace(/\.ts$/, ".js");
 }
 
-/**
- * Returns the files of the combined package. Within it, packages import each other through the combined package's entry
- * points.
- */
+/** Returns the files of the combined package. Within it, packages import each other through their own entry points. */
 export function combinedPackageFiles(
   root: string,
   { modules, verbatim }: Build,
@@ -69,20 +64,26 @@ export function combinedPackageFiles(
     }),
   );
   for (const [path, bytes] of verbatim) files.set(path, bytes);
+  const reexport = (path: string, target: string): void => {
+    const text = `export * from "${pathTo(target, path)}";\n`;
+    files.set(`${path}.js`, text).set(`${path}.d.ts`, text);
+  };
+  const publicEntries = listPublicEntries(root, packages);
   for (const own of packages) {
     for (const [entry, source] of entriesOf(root, own)) {
-      const path = locateEntry(posix.join(SCOPE + own.name, entry));
-      const text = `export * from "${pathTo(`${own.name}/${builtPath(source)}`, path)}";\n`;
-      files.set(`${path}.js`, text).set(`${path}.d.ts`, text);
+      const subpath = posix.join(own.name, entry);
+      const target = `${own.name}/${builtPath(source)}`;
+      reexport(locateEntry(SCOPE + subpath), target);
+      const isPublishedWhole = publicEntries.get(subpath) === posix.join(own.folder, source);
+      if (isPublishedWhole) reexport(`${ENTRIES_DIRECTORY}/${subpath}`, target);
     }
   }
   return files;
 }
 
-/** Returns an entry point's path within the combined package's built files, without an extension. */
+/** Returns the path of a workspace's entry point within the combined package's built files, without an extension. */
 function locateEntry(specifier: string): string {
-  const directory = isInternalEntry(specifier) ? INTERNAL_ENTRIES_DIRECTORY : ENTRIES_DIRECTORY;
-  return `${directory}/${specifier.slice(SCOPE.length)}`;
+  return `${INTERNAL_ENTRIES_DIRECTORY}/${specifier.slice(SCOPE.length)}`;
 }
 
 /** Returns the specifiers that a built module or declaration file imports. */

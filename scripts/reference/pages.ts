@@ -72,7 +72,7 @@ export interface EntryPoint {
   readonly path: string;
   /** The specifier that an app imports. */
   readonly title: string;
-  /** The entry point's path in `packages`. */
+  /** The entry point's path in the repository. */
   readonly source: string;
   readonly contents: string;
 }
@@ -80,23 +80,23 @@ export interface EntryPoint {
 /** The entry points of `@mobilecoin-ts/client`, followed by those of `mobilecoin-ts`. */
 export const ENTRY_POINTS: readonly EntryPoint[] = (
   [
-    ["client", "wallet/client/src/index.ts", "Wallets, payments and networks for apps"],
-    ["client/files", "wallet/client/src/files.ts", "A wallet store for Node.js"],
-    ["client/react", "wallet/client/src/react/index.ts", "React hooks"],
-    ["client/worker", "wallet/client/src/worker.ts", "A browser wallet that runs in a worker"],
-    ["client/react-native", "wallet/client/src/react-native.ts", "A wallet in a React Native app"],
+    ["client", "packages/wallet/client/src/index.ts", "Wallets, payments and networks for apps"],
+    ["client/files", "packages/wallet/client/src/files.ts", "A wallet store for Node.js"],
+    ["client/react", "packages/wallet/client/src/react/index.ts", "React hooks"],
+    ["client/worker", "packages/wallet/client/src/worker.ts", "A browser wallet that runs in a worker"],
+    ["client/react-native", "packages/wallet/client/src/react-native.ts", "A wallet in a React Native app"],
     [
       "client/service",
-      "wallet/client/src/service/index.ts",
+      "packages/wallet/client/src/service/index.ts",
       "The wallet service's client and webhook verification",
     ],
-    ["sdk", "wallet/sdk/src/index.ts", "The whole SDK, including its low-level building blocks"],
-    ["sdk/files", "wallet/sdk/src/files/index.ts", "Node.js-only features: file stores and local ledgers"],
-    ["sdk/worker", "wallet/sdk/src/worker/index.ts", "A browser wallet that runs in a worker"],
-    ["sdk/proxy", "wallet/sdk/src/files/proxy.ts", "SOCKS5 and HTTP proxies on Node.js, Bun and Deno"],
-    ["sdk/react-native", "wallet/sdk/src/react-native/index.ts", "A wallet in a React Native app"],
-    ["sdk/ledger-device", "wallet/sdk/src/ledger-device/index.ts", "Signing with a Ledger hardware wallet"],
-    ["account", "protocol/account/src/index.ts", "Keys, mnemonics, addresses and printable codes"],
+    ["sdk", "entries/sdk.ts", "The whole SDK, including its low-level building blocks"],
+    ["sdk/files", "entries/sdk/files.ts", "Node.js-only features: file stores and local ledgers"],
+    ["sdk/worker", "entries/sdk/worker.ts", "A browser wallet that runs in a worker"],
+    ["sdk/proxy", "entries/sdk/proxy.ts", "SOCKS5 and HTTP proxies on Node.js, Bun and Deno"],
+    ["sdk/react-native", "entries/sdk/react-native.ts", "A wallet in a React Native app"],
+    ["sdk/ledger-device", "entries/sdk/ledger-device.ts", "Signing with a Ledger hardware wallet"],
+    ["account", "entries/account.ts", "Keys, mnemonics, addresses and printable codes"],
   ] as const
 ).map(([name, source, contents]) => ({
   path: `${name.replace("/", "-")}.md`,

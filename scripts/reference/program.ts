@@ -3,22 +3,17 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import ts from "typescript";
 import { ENTRY_POINTS, type EntryPoint } from "./pages.ts";
+import { listModuleExports, loadProgram, type ModuleExport } from "./symbols.ts";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
 
-const findSource = ({ source }: EntryPoint) => join(root, "packages", source);
-const { config } = ts.readConfigFile(join(root, "tsconfig.json"), ts.sys.readFile);
-const { options } = ts.convertCompilerOptionsFromJson(config.compilerOptions, root);
-const program = ts.createProgram(ENTRY_POINTS.map(findSource), options);
+const findSource = ({ source }: EntryPoint) => join(root, source);
+const program = loadProgram(root, ENTRY_POINTS.map(findSource));
 
 export const checker = program.getTypeChecker();
 
-export interface ExportedName {
+export interface ExportedName extends ModuleExport {
   readonly entry: EntryPoint;
-  readonly name: string;
-  readonly symbol: ts.Symbol;
-  /** Whether it is exported with `export type`, so that an app cannot construct it. */
-  readonly isTypeOnly: boolean;
   /** False for a type that has a section only because exports refer to it. */
   readonly isImportable: boolean;
 }
@@ -56,18 +51,11 @@ function listReferencedTypes(entry: EntryPoint): readonly ExportedName[] {
 }
 
 function listExports(entry: EntryPoint): readonly ExportedName[] {
-  const file = program.getSourceFile(findSource(entry));
-  const module = file && checker.getSymbolAtLocation(file);
-  if (module === undefined) throw new Error(`${entry.source} is not a module: correct its path in pages.ts`);
-  return checker.getExportsOfModule(module).map((exported) => {
-    let symbol = exported;
-    let isTypeOnly = false;
-    while (symbol.flags & ts.SymbolFlags.Alias) {
-      isTypeOnly ||= symbol.declarations?.some(ts.isTypeOnlyImportOrExportDeclaration) ?? false;
-      symbol = checker.getImmediateAliasedSymbol(symbol) ?? checker.getAliasedSymbol(symbol);
-    }
-    return { entry, name: exported.name, symbol, isTypeOnly, isImportable: true };
-  });
+  return listModuleExports(program, findSource(entry)).map((exported) => ({
+    ...exported,
+    entry,
+    isImportable: true,
+  }));
 }
 
 /** Returns whether a symbol is declared in this repository, and is neither private nor marked `@internal`. */

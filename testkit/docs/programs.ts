@@ -2,12 +2,14 @@
 import { execFile } from "node:child_process";
 import { copyFileSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { z } from "zod";
 import { packagesOf } from "../../scripts/checks/layers.ts";
-import { createScratchDirectory } from "../../scripts/release/type-program.ts";
+import { listPublicEntries } from "../../scripts/package/public-entries.ts";
+import { readWorkspace } from "../../scripts/package/workspace.ts";
+import { createScratchDirectory } from "../../scripts/release/scratch-directory.ts";
 import { pointAtDevnet } from "../package/quick-start.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -89,9 +91,15 @@ function requireExamples(page: string): string[] {
   return examples;
 }
 
-/** Makes a program that imports the full package use the workspace's packages, which have the same entry points. */
-export function linkToWorkspace(code: string): string {
-  return code.replaceAll('"mobilecoin-ts/', '"@mobilecoin-ts/');
+const PUBLIC_ENTRIES = listPublicEntries(root, readWorkspace(root));
+
+/** Makes a program in `directory` import the sources of the full package's public entry points. Other imports are unchanged. */
+export function linkToSources(code: string, directory: string): string {
+  return code.replace(/"mobilecoin-ts\/([^"]+)"/g, (specifier, entry: string) => {
+    const source = PUBLIC_ENTRIES.get(entry);
+    if (source === undefined) return specifier;
+    return JSON.stringify(relative(directory, join(root, source)).replaceAll("\\", "/"));
+  });
 }
 
 /**
@@ -107,7 +115,7 @@ export async function runPrograms(programs: readonly Program[], url: string): Pr
   copyFileSync(join(root, "package.json"), join(cwd.path, "package.json"));
   const urls = programs.map(({ code }, index) => {
     const setup = code.includes('/react-native"') ? `import "${NATIVE_LIBRARIES}";` : "";
-    const onNetwork = pointAtDevnet(linkToWorkspace(code), url)
+    const onNetwork = pointAtDevnet(linkToSources(code, sources.path), url)
       .replaceAll("http://localhost:3100", new URL(url).origin)
       .replaceAll("http://127.0.0.1:3101", new URL(url).origin);
     const file = join(sources.path, `${index}.ts`);

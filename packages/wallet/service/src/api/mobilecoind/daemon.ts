@@ -24,7 +24,7 @@ export interface OpenDaemon {
 export class Daemon {
   readonly chainId: string;
   readonly peerHeights: PeerHeights;
-  /** Queues the payments with a `tx_private_key`, because the inputs that they select are not reserved until submission. */
+  /** @internal Queues the payments with a `tx_private_key`, because the inputs that they select are not reserved until submission. */
   readonly keyedPayments = new TaskQueue();
   readonly #engine: WalletEngine | EngineLock;
   #open: Promise<OpenDaemon> | undefined;

@@ -1,0 +1,9 @@
+export {
+  type CollateralFiles,
+  loadOrCreateDevelopmentAuthority,
+  readAttestationEvidence,
+  readAttestationRoot,
+  readCollateral,
+  readDevelopmentAuthority,
+  saveDevelopmentAuthority,
+} from "@mobilecoin-ts/attestation/files";

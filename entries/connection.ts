@@ -1,0 +1,15 @@
+export {
+  AttestedConnection,
+  type AttestedConnectionOptions,
+  type AuthCall,
+  type CallSettings,
+  callOptions,
+  type EnclaveRequest,
+  isSessionLost,
+  type LastBlockInfo,
+  lastBlockInfoOf,
+  NodeChoice,
+  RenewedSession,
+  type SessionMaker,
+  type UseOptions,
+} from "@mobilecoin-ts/connection";

@@ -1,0 +1,1 @@
+export type { ParseOptions } from "@mobilecoin-ts/documents";

@@ -1,0 +1,1 @@
+export { MemoryLedgerService, MemoryReports, MemoryView } from "@mobilecoin-ts/fog/testing";

@@ -1,0 +1,1 @@
+export type { CodedError, CodedErrorOptions, ErrorData, Sleep } from "@mobilecoin-ts/runtime";

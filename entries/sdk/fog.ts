@@ -1,0 +1,1 @@
+export { FogNetwork, type FogNetworkOptions } from "@mobilecoin-ts/sdk/fog";

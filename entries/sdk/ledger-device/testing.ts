@@ -1,0 +1,1 @@
+export { type SimulatedLedgerDevice, simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";

@@ -1,0 +1,1 @@
+export { connectWebHid, type LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device/webhid";

@@ -1,0 +1,1 @@
+export { createProxy, useProxy } from "@mobilecoin-ts/sdk/proxy";

@@ -1,0 +1,1 @@
+export { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";

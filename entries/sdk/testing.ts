@@ -1,0 +1,1 @@
+export { type StoreCheck, storeChecks } from "@mobilecoin-ts/sdk/testing";

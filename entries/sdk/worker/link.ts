@@ -1,0 +1,1 @@
+export { type ChannelEnd, Link, type LinkOptions } from "@mobilecoin-ts/sdk/worker/link";

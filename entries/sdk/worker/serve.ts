@@ -1,0 +1,1 @@
+export { type MessageTarget, serveWallets } from "@mobilecoin-ts/sdk/worker/serve";

@@ -1,0 +1,1 @@
+export type { HttpServer, RequestHead, RequestPolicyOptions } from "@mobilecoin-ts/service/http";

@@ -1,0 +1,16 @@
+export {
+  commit,
+  keyImageOf,
+  type ProvenRange,
+  proveRange,
+  type RangeFailure,
+  type RingMember,
+  type RingMLSAG,
+  type SignRingOptions,
+  signRing,
+  type TokenRangeStatement,
+  type VerifyRingOptions,
+  verifyRange,
+  verifyRangeBatch,
+  verifyRing,
+} from "@mobilecoin-ts/transaction/proofs";
