@@ -1,4 +1,5 @@
 import { describeError } from "@mobilecoin-ts/client";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { FEE, KINDS, Messenger, MOB, mob, poll, ROOM } from "./messenger.ts";
 
@@ -139,7 +140,7 @@ test("a proof outranks a server that vouches for the same address, and a request
 test("a memo that only names a member's address is not that member's payment", async () => {
   const [alice, bob] = [await messenger.join("alice"), await messenger.join("bob")];
   await alice.pay("bob", "2 MOB");
-  const verify = vi.spyOn(bob.wallet.chats, "verifySender").mockResolvedValue([false]);
+  const verify = vi.spyOn(bob.wallet[INTERNALS].chats, "verifySender").mockResolvedValue([false]);
   expect(await bob.read()).toMatchObject({ received: [], bubbles: [{ status: "invalid" }] });
   expect(verify).toHaveBeenCalledTimes(1);
 });
@@ -289,7 +290,7 @@ test("a block notifies only the conversations that it changes, and checks no mes
   const untouched = await bot.chat.read("with carol", [third!]);
   const changed: string[] = [];
   bot.chat.subscribe((ids) => changed.push(...ids));
-  const reads = vi.spyOn(bot.wallet.chats, "readMessages");
+  const reads = vi.spyOn(bot.wallet[INTERNALS].chats, "readMessages");
   await alice.pay("bot", "1 MOB");
   await bot.wallet.sync();
   await poll(() => changed.sort()).toEqual([ROOM, "with alice"]);

@@ -1,3 +1,4 @@
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { beforeEach, expect, test, vi } from "vitest";
 import { type Device, DOMAIN, FEE, KINDS, Messenger, MOB, mob, poll } from "./messenger.ts";
 
@@ -13,7 +14,7 @@ beforeEach(async () => {
   bob = await messenger.join("bob");
 });
 
-const listDrafts = (device: Device) => device.wallet.chats.listDrafts(ALICE);
+const listDrafts = (device: Device) => device.wallet[INTERNALS].chats.listDrafts(ALICE);
 const readTotal = async (device: Device) => (await device.wallet.sync()).balance().total;
 
 /** Confirms a payment that a node accepts and loses, and returns when it is pending. */
@@ -62,7 +63,7 @@ test("a failed announcement is repeated at the next poll, and another user's cha
   messenger.outage = new Error("offline");
   await alice.pay("bob", "2 MOB");
   const other = await messenger.open("carol", { seed: "alice", store: alice.store });
-  expect(await other.wallet.chats.listDrafts({ ...ALICE, user: "carol" })).toEqual([]);
+  expect(await other.wallet[INTERNALS].chats.listDrafts({ ...ALICE, user: "carol" })).toEqual([]);
   messenger.outage = undefined;
   await poll(() => messenger.list("payment")).toMatchObject([{ author: "alice" }]);
 });
@@ -208,15 +209,15 @@ test("a failed draft disappears once another device has paid its key", async () 
 test("a tab cannot remove a draft that another tab is paying again", async () => {
   await failOffline({ amount: "2 MOB", idempotencyKey: "rent" });
   await alice.chat.close();
-  const { chats } = alice.wallet;
-  await alice.wallet.stop("rent");
+  const { chats } = alice.wallet[INTERNALS];
+  await alice.wallet[INTERNALS].stop("rent");
   const stopped = await chats.readDraft(ALICE, "rent");
   expect(stopped?.finish).toEqual({ text: undefined });
 
   const tab = await messenger.open("alice", { store: alice.store });
-  const save = tab.wallet.chats.saveDraft.bind(tab.wallet.chats);
+  const save = tab.wallet[INTERNALS].chats.saveDraft.bind(tab.wallet[INTERNALS].chats);
   const states: unknown[] = [];
-  vi.spyOn(tab.wallet.chats, "saveDraft").mockImplementation(async (...call) => {
+  vi.spyOn(tab.wallet[INTERNALS].chats, "saveDraft").mockImplementation(async (...call) => {
     await save(...call);
     await chats.removeDraft(ALICE, "rent", stopped?.revision ?? "");
     states.push(await chats.readDraft(ALICE, "rent"));
@@ -229,7 +230,7 @@ test("a tab cannot remove a draft that another tab is paying again", async () =>
 
 test("no transaction is sent if its draft cannot be stored, or if the fee has risen", async () => {
   const room = await alice.read();
-  const save = vi.spyOn(alice.wallet.chats, "saveDraft").mockRejectedValue(new Error("disk full"));
+  const save = vi.spyOn(alice.wallet[INTERNALS].chats, "saveDraft").mockRejectedValue(new Error("disk full"));
   await expect((await room.review({ to: "bob", amount: "1 MOB" })).confirm()).rejects.toThrow("disk full");
   save.mockRestore();
   const review = await room.review({ to: "bob", amount: "2 MOB" });
@@ -245,8 +246,8 @@ test("a call that has stored no transaction yet is pending in another tab", asyn
   const review = await (await alice.read()).review({ to: "bob", amount: "2 MOB" });
   const tab = await messenger.open("alice", { store: alice.store });
   const saving = Promise.withResolvers<void>();
-  const saveDraft = alice.wallet.chats.saveDraft.bind(alice.wallet.chats);
-  vi.spyOn(alice.wallet.chats, "saveDraft").mockImplementation((identity, draft) =>
+  const saveDraft = alice.wallet[INTERNALS].chats.saveDraft.bind(alice.wallet[INTERNALS].chats);
+  vi.spyOn(alice.wallet[INTERNALS].chats, "saveDraft").mockImplementation((identity, draft) =>
     saveDraft(identity, draft).then(() => saving.promise),
   );
   const confirmed = review.confirm();

@@ -1,4 +1,5 @@
 /** Opens each release's SDK stores and web wallet vault on an in-memory copy of their chain. */
+
 import { mkdtempDisposableSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,6 +11,7 @@ import type { BlockContents } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { mainnet, memoryStore, type OpenWallet, openWallet, type Store } from "@mobilecoin-ts/sdk";
 import { fileStore } from "@mobilecoin-ts/sdk/files";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { f, message } from "@mobilecoin-ts/wire";
 import { beforeAll, expect, test } from "vitest";
@@ -46,7 +48,10 @@ describeReleases(
         reads.push(index),
       );
       expect((await wallet.sync()).unspent).toEqual([]);
-      expect(wallet.owned().spendChecks.findRange()).toEqual({ from: NEXT_BLOCK, to: FIRST_LOGGED_BLOCK });
+      expect(wallet[INTERNALS].outputs.spendChecks.findRange()).toEqual({
+        from: NEXT_BLOCK,
+        to: FIRST_LOGGED_BLOCK,
+      });
 
       reads.length = 0;
       const { outputs } = await wallet.recover();

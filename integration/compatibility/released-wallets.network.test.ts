@@ -8,6 +8,7 @@ import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { type FogAccess, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { createKeyStore } from "@mobilecoin-ts/sdk/internal/key-store";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 import { runCommand } from "../record-release/clients.ts";
@@ -175,7 +176,11 @@ describeReleases(
       onTestFinished(() => store.close());
       const account = AccountKey.fromMnemonic(mnemonic);
       await using wallet = await openWallet({ account, store, network: devnet.ledger });
-      const { payees = [], options, merges } = (await wallet.readSavedCall(idempotencyKey))?.repetition ?? {};
+      const {
+        payees = [],
+        options,
+        merges,
+      } = (await wallet[INTERNALS].readSavedCall(idempotencyKey))?.repetition ?? {};
       expect([payees[0]?.paymentRequestId, options?.maxFee, merges]).toEqual([7n, BigInt(picoMob), 1]);
       const savesCall = { merges: 0, onSaved() {} };
       await (await wallet.pay(payees)).confirmed();

@@ -8,6 +8,7 @@ import { VerifiedChain } from "@mobilecoin-ts/ledger-sync/internal";
 import { type FogAccess, type LedgerAccess, memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
 import { FogNetwork } from "@mobilecoin-ts/sdk/fog";
 import { VerifiedAccess } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { blockVersion, createTxOut, fakeFogHint, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
 import { startWalletService } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -379,7 +380,7 @@ test("a view-only account's output is not spendable or unspent while its key ima
   ageOutputs(network, stranger);
   await using signer = await openWallet({ account: key, network });
   await signer.sync();
-  const { txOut, keyImage } = signer.owned().unspent()[0]!;
+  const { txOut, keyImage } = signer[INTERNALS].outputs.unspent()[0]!;
   {
     await using service = await start(verified);
     await service.engine.importAccount({ viewAccountKey: key.viewAccountKey() });
@@ -467,7 +468,7 @@ test("a recreated invoice's funds are not moved, and a key that spent them has n
   const [account] = service.engine.accounts;
   if (!(account instanceof ManagedAccount)) throw new Error("expected a managed account");
   await service.listDeposits();
-  const move = vi.spyOn(account.opened.wallet, "moveOutputs");
+  const move = vi.spyOn(account.opened.wallet[INTERNALS], "moveOutputs");
   const { reached, release } = stallBlock(verified, 2n);
   await service.api.invoices.create({ account_id: account.id, ...ORDER });
   await reached;

@@ -57,7 +57,6 @@ const REQUIRED: Readonly<Record<string, string>> = {
   // Ids that must not collide between processes or after a restore.
   "packages/wallet/sdk/src/store/key-index.ts": "systemRandom(8)",
   "packages/wallet/sdk/src/store/record-parts.ts": "systemRandom(ID_LENGTH) systemRandom(ID_LENGTH)",
-  "packages/wallet/service/src/engine/indexing/payment-ids.ts": "systemRandom(16)",
   "packages/wallet/service/src/guard/approval.ts": "randomBytes(8)",
   "packages/wallet/service/src/storage/database/acquire-lease.ts": "randomUUID()",
 };

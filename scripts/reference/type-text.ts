@@ -10,7 +10,19 @@ const COMPUTED =
 /** Matches the private types to which an app can assign any `bigint`. */
 export const BRANDED_BIGINTS = /\bBlock(Index|Count)\b/g;
 
-const printer = ts.createPrinter({ removeComments: true });
+const printer = ts.createPrinter(
+  { removeComments: true },
+  { substituteNode: (_, node) => omitInternalMembers(node) },
+);
+
+function omitInternalMembers(node: ts.Node): ts.Node {
+  if (!ts.isTypeLiteralNode(node)) return node;
+  const members = node.members.filter(
+    (member) => !ts.getJSDocTags(member).some(({ tagName }) => tagName.text === "internal"),
+  );
+  if (members.length === node.members.length) return node;
+  return ts.factory.updateTypeLiteralNode(node, ts.factory.createNodeArray(members));
+}
 
 /** Returns the text of a type, as it is declared if that is readable. */
 export function formatType(type: ts.Type, node?: ts.TypeNode): string {

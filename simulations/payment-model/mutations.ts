@@ -153,7 +153,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     // The error of a call has the outcome of its key's record, even if that record has other terms.
     name: "error-of-other-terms",
     violates: "falsePaid",
-    edits: replace("spending-call.ts", 'outcome === "paid" ? "unknown" : outcome', "outcome"),
+    edits: replace("calls/spending-call.ts", 'outcome === "paid" ? "unknown" : outcome', "outcome"),
   },
   {
     // A Fog wallet skips a position of the series whose payment it cannot see.

@@ -1,4 +1,5 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Plan } from "../plan.ts";
 import type { World } from "../world/world.ts";
 import { cancel } from "./cancels.ts";
@@ -74,7 +75,7 @@ export async function cancelDuringTakeover(
   await world.clock.sleep(delayMs);
 
   await paying.run(async (session) => {
-    const stopped = await session.wallet.stop(intent.key);
+    const stopped = await session.wallet[INTERNALS].stop(intent.key);
     const stoppedAt = world.clock.now();
     if (stopped !== undefined) await cancel(session, intent.key);
     await world.clock.sleep(2 * SLOW_HANDSHAKE_MS);

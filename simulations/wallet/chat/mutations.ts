@@ -102,7 +102,7 @@ export const CHAT_MUTATIONS: readonly Mutation<Property>[] = [
     "message-starts-sync",
     "unequalTraffic",
     `${PAGE}/open-chat.ts`,
-    "const results = await wallet.chats.readMessages(identity, batch);",
-    "wallet.sync().catch(() => {}); const results = await wallet.chats.readMessages(identity, batch);",
+    "const results = await wallet[INTERNALS].chats.readMessages(identity, batch);",
+    "wallet.sync().catch(() => {}); const results = await wallet[INTERNALS].chats.readMessages(identity, batch);",
   ),
 ];

@@ -3,13 +3,15 @@
 import { formatAmount, type OpenWallet, type Payment } from "@mobilecoin-ts/sdk";
 import { isPayoutKey } from "@mobilecoin-ts/sdk/internal";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
 
 /** Returns the open payments, and the stopped ones that may still land and have no open cancellation to represent them. */
-export function listUnfinished({ openPayments, abandonedPayments }: OpenWallet): readonly Payment[] {
+export function listUnfinished(wallet: OpenWallet): readonly Payment[] {
+  const { openPayments } = wallet;
   const cancelling = new Set(openPayments.map(({ cancels }) => cancels));
-  const stopped = abandonedPayments.filter(
+  const stopped = wallet[INTERNALS].abandonedPayments.filter(
     ({ id, isCancelRequested }) => isCancelRequested && !cancelling.has(id),
   );
   return [...openPayments, ...stopped];

@@ -1,4 +1,5 @@
 import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { InProgressNotice, type InProgressNoticeProps } from "../payments/in-progress-notice.tsx";
@@ -35,7 +36,7 @@ function useRequestTotal({ code, asked }: Payee): RequestTotal | undefined {
   useEffect(() => {
     if (asked?.id === undefined) return;
     let isCurrent = true;
-    wallet.readRequestTotal(code).then(
+    wallet[INTERNALS].readRequestTotal(code).then(
       (read) => isCurrent && setTotal(read),
       // The last total stays, and the next sync repeats the read.
       () => {},

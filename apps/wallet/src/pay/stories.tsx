@@ -97,7 +97,7 @@ const priced = {
 };
 
 const withPaidRequest = (value: bigint): SampleSessionOptions => ({
-  wallet: {
+  internals: {
     readRequestTotal: async () => ({
       paid: [{ value, tokenId: 0n }],
       pending: [],

@@ -1,5 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { SwapOffer } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { removeProofs } from "../codes/offer-proofs.ts";
 import type { AccountRecord, OwnOffer } from "../vault/records/account-record.ts";
@@ -10,13 +11,13 @@ import type { VaultRecord } from "../vault/records/vault-record.ts";
  * them back after a restore.
  */
 export class OwnOffers {
-  readonly #wallet: Pick<PageWallet, "swaps">;
+  readonly #wallet: Pick<PageWallet, "swaps" | typeof INTERNALS>;
   readonly #record: VaultRecord<AccountRecord>;
   readonly #onRestore: () => Promise<void>;
 
   /** @param onRestore Called after the SDK has been given an offer, which can change its history. */
   constructor(
-    wallet: Pick<PageWallet, "swaps">,
+    wallet: Pick<PageWallet, "swaps" | typeof INTERNALS>,
     record: VaultRecord<AccountRecord>,
     onRestore: () => Promise<void>,
   ) {
@@ -59,7 +60,7 @@ export class OwnOffers {
     const open: SwapOffer[] = [];
     for (const { bytes, terms } of this.#record.value.value.offers) {
       if (bytes === undefined) continue;
-      const { state, isRestored } = await this.#wallet.swaps.reserveSynced(bytes);
+      const { state, isRestored } = await this.#wallet[INTERNALS].reserveSyncedOffer(bytes);
       if (isRestored) await this.#onRestore();
       if (state === "open") open.push({ bytes, terms });
       if (state !== "closed") continue;

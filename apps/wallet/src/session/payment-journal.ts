@@ -1,4 +1,5 @@
 import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { type PageWallet, SdkError } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
 import type { AccountRecord } from "../vault/records/account-record.ts";
@@ -23,7 +24,7 @@ const SAVE_INTERVAL = 3;
 
 type JournalWallet = Pick<
   PageWallet,
-  "payment" | "payments" | "openPayments" | "discard" | "stop" | "cancel" | "catchUp"
+  "payment" | "payments" | "openPayments" | "discard" | "cancel" | "catchUp" | typeof INTERNALS
 >;
 
 /** Mirrors the SDK's payment journal as signals. The journal is the only source of a payment's status. */
@@ -240,7 +241,7 @@ export class PaymentJournal implements Payments {
   }
 
   async stop(id: string): Promise<void> {
-    await this.#wallet.stop(id);
+    await this.#wallet[INTERNALS].stop(id);
     this.#channel?.postMessage(null);
     try {
       await this.read(id);

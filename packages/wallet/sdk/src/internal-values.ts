@@ -6,6 +6,7 @@ export { SdkError } from "./error.ts";
 export { describeError } from "./failures/describe-error.ts";
 export { findFailureReason, type SdkFailureReason } from "./failures/failure-reason.ts";
 export { isUnsynced, listPossibleRepeats } from "./history/possible-repeats.ts";
+export { INTERNALS } from "./internals-key.ts";
 export { findPasswordProblem } from "./key-store/password-problem.ts";
 export { createDevnetCredentials, fetchDevnetCredentials } from "./network/devnet-credentials.ts";
 export { isDevnet } from "./network/is-devnet.ts";

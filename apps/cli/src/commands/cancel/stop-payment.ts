@@ -2,7 +2,7 @@
 
 import { encodePrintable } from "@mobilecoin-ts/account";
 import { formatAmount, type OpenWallet, type Payment } from "@mobilecoin-ts/sdk";
-import { decideOutcome } from "@mobilecoin-ts/sdk/internal/values";
+import { decideOutcome, INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { confirm } from "../../terminal/confirm.ts";
 import { tableLines } from "../../terminal/terminal.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
@@ -34,7 +34,7 @@ export async function stopPayment(
 ): Promise<StopResult> {
   const { terminal } = scope;
   const { idempotencyKey: id } = request;
-  const { isStopped, hasSweep } = await wallet.readStop(id);
+  const { isStopped, hasSweep } = await wallet[INTERNALS].readStop(id);
   const before = await wallet.payment(id);
   if (before !== undefined && !isStoppable(before)) return { action: "skipped", payment: before };
 
@@ -45,7 +45,7 @@ export async function stopPayment(
     if (!(await confirm(terminal, "Cancel this payment?", signal)))
       return { action: "declined", payment: await wallet.payment(id) };
   }
-  const payment = await wallet.stop(id);
+  const payment = await wallet[INTERNALS].stop(id);
   if (wasUnsent || (payment !== undefined && isUnsent(payment))) return { action: "discarded", payment };
   if (payment?.outcome === "unknown")
     terminal.err.write(

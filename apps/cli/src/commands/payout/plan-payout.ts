@@ -3,10 +3,12 @@
  * and the ledger's memos show which payments belong to a run. Those payments form a series, so a row can be paid only
  * after it has been compared with all of them.
  */
+
 import { setImmediate } from "node:timers/promises";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { formatAmount, type OpenWallet, type Payment, type PayOptions } from "@mobilecoin-ts/sdk";
 import { PayoutKeys, readIntentId } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
 import { Progress } from "../../terminal/progress.ts";
@@ -74,7 +76,7 @@ export async function planPayout(
       memos: { paymentIntentId },
       series: keys.series,
       // A cancel from now on applies to this command, even if the row has not started.
-      discardsAtStart: await wallet.countDiscards(idempotencyKey),
+      discardsAtStart: await wallet[INTERNALS].countDiscards(idempotencyKey),
       // Another machine can pay the row under another identity at any time.
       authorize: async () => rejectProblems(describeRenamed(payments, [row]), RESTORE_ROWS),
     };

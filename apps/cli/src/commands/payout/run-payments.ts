@@ -2,6 +2,7 @@ import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, OpenWallet } from "@mobilecoin-ts/sdk";
 import { type PayoutKey, type PayoutKeys, readIntentId } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { PayoutRow } from "./read-list.ts";
 
 /** The age up to which another run's payment suggests a mistyped run name. Monthly wages are older than this. */
@@ -117,7 +118,8 @@ export class RunPayments {
 
   /** Returns the open payments of all runs, including the stopped ones that may still land. */
   #listOpen(): readonly Transfer[] {
-    const { openPayments, abandonedPayments } = this.#wallet;
+    const { openPayments } = this.#wallet;
+    const { abandonedPayments } = this.#wallet[INTERNALS];
     return [...openPayments, ...abandonedPayments].flatMap(({ id, recipients, amount: value, tokenId }) => {
       const paymentIntentId = readIntentId(id);
       if (paymentIntentId === undefined) return [];

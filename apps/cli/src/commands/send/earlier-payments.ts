@@ -1,4 +1,5 @@
 import { formatAmount } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Terminal } from "../../terminal/terminal.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PaymentOrder } from "./review-payment.ts";
@@ -11,7 +12,7 @@ export async function warnOfEarlierPayments(
   value: bigint,
 ): Promise<void> {
   const query = { to, value, tokenId, idempotencyKey };
-  const { payments, historyFailure } = await wallet.findPossibleRepeats(query, { signal });
+  const { payments, historyFailure } = await wallet[INTERNALS].findPossibleRepeats(query, { signal });
   if (historyFailure !== undefined)
     err.write(`warning: cannot check when earlier payments were confirmed: ${historyFailure}\n`);
   for (const payment of payments) {

@@ -1,6 +1,7 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { confirm, isInteractive } from "../../terminal/confirm.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
@@ -26,7 +27,7 @@ export async function warnOfRepeatedRequest(
   { to, yes, json }: RequestOptions,
 ): Promise<void> {
   const { wallet, signal } = session;
-  const total = await wallet.readRequestTotal(to, idempotencyKey).catch((error: unknown) => {
+  const total = await wallet[INTERNALS].readRequestTotal(to, idempotencyKey).catch((error: unknown) => {
     // A payment does not need the history, so an unreadable history must not stop it.
     terminal.err.write(`warning: cannot check for earlier payments of this request: ${reasonOf(error)}\n`);
     return undefined;
@@ -35,7 +36,8 @@ export async function warnOfRepeatedRequest(
   if (facts.length === 0) return;
   // A key that is pending or in the ledger cannot make another payment.
   const state = (await wallet.payment(idempotencyKey))?.status.state;
-  if (state === "paid" || state === "underWay" || (await wallet.hasSyncedLock(idempotencyKey))) return;
+  if (state === "paid" || state === "underWay" || (await wallet[INTERNALS].hasSyncedLock(idempotencyKey)))
+    return;
   terminal.err.write(`warning: ${facts.join("; ")}; this command makes an additional payment\n`);
   if (!isConfirmed || yes || json || running !== undefined || !isInteractive(terminal)) return;
   if (!(await confirm(terminal, "Send another payment for this request?", signal)))

@@ -8,7 +8,12 @@ import {
   readOutcome,
   SdkError,
 } from "@mobilecoin-ts/sdk";
-import { findNamedToken, readKeyRejection, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  findNamedToken,
+  INTERNALS,
+  readKeyRejection,
+  type TokenSource,
+} from "@mobilecoin-ts/sdk/internal/values";
 import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
@@ -95,7 +100,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         throw new CliError("the payment was stopped");
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId, network) };
       // A cancel during the review also applies to this command.
-      const call = { ...waiting, discardsAtStart: await wallet.countDiscards(idempotencyKey) };
+      const call = { ...waiting, discardsAtStart: await wallet[INTERNALS].countDiscards(idempotencyKey) };
       const syncedBlocks = wallet.blockCount;
       await warnOfRepeatedRequest(scope, session, order, options);
       const request = paymentRequestId === undefined ? {} : { paymentRequestId };

@@ -1,4 +1,5 @@
 import type { MaxSpendable } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { useAccount, useSession } from "../../session/index.ts";
@@ -43,10 +44,14 @@ export function useMaxSpendable(tokenId: bigint): MaxSpendable | undefined {
   const { wallet, view } = useAccount();
   const { balances, syncStatus } = view.value;
   const isOffline = syncStatus.state === "offline";
-  const conditions = useResult(() => wallet.fetchConditions(tokenId), [wallet, tokenId], [isOffline]);
+  const conditions = useResult(
+    () => wallet[INTERNALS].fetchConditions(tokenId),
+    [wallet, tokenId],
+    [isOffline],
+  );
   const { total, spendable } = balances.get(tokenId) ?? {};
   return useResult(
-    async () => conditions && wallet.computeMaxSpendable(tokenId, conditions),
+    async () => conditions && wallet[INTERNALS].computeMaxSpendable(tokenId, conditions),
     [conditions, spendable],
     [total],
   );

@@ -1,4 +1,5 @@
 import type { Gift } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { createIdempotencyKey, type FromWorker, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { sanitizeText } from "../../codes/untrusted-text.ts";
@@ -8,7 +9,7 @@ import type { PaymentCall } from "../../spend/journaled.ts";
 import type { GiftRecord, GiftRecords } from "../../vault/records/gift-records.ts";
 
 type PageGift = FromWorker<Gift>;
-type GiftWallet = Pick<PageWallet, "gifts" | "payment">;
+type GiftWallet = Pick<PageWallet, "gifts" | "payment" | typeof INTERNALS>;
 
 /** A gift in the ledger. */
 export interface ListedGift extends Pick<PageGift, "value" | "tokenId" | "note" | "state"> {
@@ -119,7 +120,7 @@ export class GiftList {
   async numberOf(payment: PagePayment): Promise<number | undefined> {
     const code = await this.#codeOf(payment);
     if (code === undefined) return undefined;
-    this.#inLedger.value = await this.#wallet.gifts.listSynced();
+    this.#inLedger.value = await this.#wallet[INTERNALS].listSyncedGifts();
     return this.gifts.value?.find((gift) => gift.code === code)?.number;
   }
 
@@ -134,7 +135,7 @@ export class GiftList {
 
   async #read(options: { readonly searchesLedger: boolean }): Promise<void> {
     await this.#reconcileRecords(options);
-    this.#inLedger.value = await this.#wallet.gifts.listSynced();
+    this.#inLedger.value = await this.#wallet[INTERNALS].listSyncedGifts();
     await this.#removeObsoleteReminders();
   }
 
@@ -193,7 +194,7 @@ export class GiftList {
   async #codeOf({ id, purpose, status, transactionOutputs }: PagePayment): Promise<string | undefined> {
     if (purpose !== "fundGift" || status.state !== "paid") return undefined;
     const output = transactionOutputs.find(({ role }) => role === "gift");
-    const gift = output && (await this.#wallet.gifts.findSynced(output.publicKey));
+    const gift = output && (await this.#wallet[INTERNALS].findSyncedGift(output.publicKey));
     if (gift !== undefined) this.#fundingIds.set(gift.code, id);
     return gift?.code;
   }

@@ -1,5 +1,6 @@
 import type { Balance, EnclaveCheck, Network } from "@mobilecoin-ts/sdk";
 import { mainnet } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { signal } from "@preact/signals";
 import type { Rate } from "../../network/rates/rate.ts";
@@ -136,6 +137,7 @@ export interface SampleSessionOptions {
   readonly otherView?: Partial<AccountView>;
   /** The wallet members that the story uses. Calling any other throws a descriptive error. */
   readonly wallet?: Partial<PageWallet>;
+  readonly internals?: Partial<PageWallet[typeof INTERNALS]>;
   readonly attempts?: ReadonlyMap<string, SendAttempt>;
   readonly vault?: Partial<Vault>;
   readonly accounts?: readonly VaultAccount[];
@@ -160,7 +162,10 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     ...accounts.value[0]!,
     wallet: only<PageWallet>("wallet", {
       minimumFee: async (tokenId) => (tokenId ? 2_560n : 400_000_000n),
-      readRequestTotal: async () => undefined,
+      [INTERNALS]: only<PageWallet[typeof INTERNALS]>("internals", {
+        readRequestTotal: async () => undefined,
+        ...options.internals,
+      }),
       snapshot: only<PageSnapshot>("snapshot", {
         coverage: { kind: "allBlocks" },
         untrackedSubaddresses: [],

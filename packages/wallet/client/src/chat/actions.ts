@@ -1,6 +1,7 @@
 /** The calls with which a user acts in one conversation. */
 import {
   checkCall,
+  INTERNALS,
   MAX_NOTE_LENGTH,
   MAX_USER_LENGTH,
   type MessageFields,
@@ -58,7 +59,7 @@ export function createActions(
   const context = { ...chat, listAddresses, requirePayable };
   const write = async (fields: MessageFields) => {
     chat.closing.throwIfAborted();
-    await chat.send(conversation, await wallet.chats.writeMessage(identity, fields));
+    await chat.send(conversation, await wallet[INTERNALS].chats.writeMessage(identity, fields));
   };
   /** Checks the fields that a payment and a request share, and returns the member's address message. */
   const readMember = async (to: unknown, note: unknown) => {
@@ -127,7 +128,7 @@ export function createActions(
       outbox.setError(key, undefined);
       try {
         // A stop is free, and is enough if no transaction can land.
-        const stopped = await wallet.stop(key);
+        const stopped = await wallet[INTERNALS].stop(key);
         if (stopped?.outcome === "unknown") await getCancellations(wallet).request(stopped);
       } catch (error) {
         await outbox.settle(key, toError(error));

@@ -1,5 +1,7 @@
 /** The page's copy of the wallet's ledger log. It changes only in `update`, so that one pass sees one block count. */
+
 import type { LogPosition, Party, ReceivedEntry, SentEntry } from "@mobilecoin-ts/sdk/internal/values";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { FlowWallet } from "../flow/flow-wallet.ts";
 import { name, type Observer, TopicLists, Topics } from "./topics.ts";
 
@@ -21,9 +23,8 @@ export class LedgerView {
   /** Loads the changes since the last call, and notifies their observers. */
   async update(): Promise<void> {
     const shown = this.#wallet.blockCount;
-    const { position, blockCount, hasMissingRecords, entries } = await this.#wallet.chats.readLedger(
-      this.#position,
-    );
+    const { chats } = this.#wallet[INTERNALS];
+    const { position, blockCount, hasMissingRecords, entries } = await chats.readLedger(this.#position);
     this.#topics.fire("update");
     // A restarted engine can be behind the state that the app has already shown.
     if (blockCount < shown && this.#position !== undefined) return;
@@ -102,7 +103,11 @@ export class LedgerView {
   async #verify(sender: Party, observer: Observer): Promise<void> {
     const named = this.#received.list(name("sender", sender.hash));
     const ids = named.map(({ id }) => id).filter((id) => !this.#verdicts.has(id));
-    const verdicts = await this.#wallet.chats.verifySender(this.#position?.epoch ?? "", sender.code, ids);
+    const verdicts = await this.#wallet[INTERNALS].chats.verifySender(
+      this.#position?.epoch ?? "",
+      sender.code,
+      ids,
+    );
     if (verdicts === undefined) return this.#topics.observe("epoch", observer);
     for (const [i, id] of ids.entries()) this.#verdicts.set(id, verdicts[i] === true);
   }
@@ -110,6 +115,6 @@ export class LedgerView {
   /** Returns whether the synced outputs contain a cancellation of an idempotency key. */
   async isCancelled(key: string, observer: Observer): Promise<boolean> {
     this.#topics.observe("cancellation", observer);
-    return (await this.#wallet.readSyncedKey(key)) === "cancelled";
+    return (await this.#wallet[INTERNALS].readSyncedKey(key)) === "cancelled";
   }
 }

@@ -2,9 +2,10 @@
  * A conversation is a function of its set of messages, the synced ledger and this store's drafts. The wallet syncs on its
  * own schedule, and nothing here reacts to a message or a payment by using the network. See docs/internals/adr/0026.
  */
+
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { OpenWallet } from "@mobilecoin-ts/sdk";
-import { type ChatIdentity, MAX_USER_LENGTH, SdkError } from "@mobilecoin-ts/sdk/internal/values";
+import { type ChatIdentity, INTERNALS, MAX_USER_LENGTH, SdkError } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type Topic, type Watch, watchChanges } from "../flow/change-feed.ts";
 import type { FlowWallet } from "../flow/flow-wallet.ts";
@@ -52,7 +53,7 @@ interface ChatOptions {
  * ```
  */
 export function openChat(wallet: OpenWallet | PageWallet, options: ChatOptions): Chat {
-  if (typeof wallet?.chats !== "object")
+  if (typeof wallet?.[INTERNALS] !== "object")
     throw new TypeError("expected an open wallet as the first argument; await the result of openWallet");
   const { domain, user, send } = options ?? {};
   const isName = (value: unknown) =>
@@ -117,7 +118,7 @@ class OpenChat implements Chat {
 
       const state = this.#conversations.get(id) ?? this.#addConversation(id);
       await state.facts.messages.replace(inputs, async (batch) => {
-        const results = await wallet.chats.readMessages(identity, batch);
+        const results = await wallet[INTERNALS].chats.readMessages(identity, batch);
         for (const message of results)
           if (message.author === identity.user && "time" in message)
             this.#ownTime = Math.max(this.#ownTime, message.time);
@@ -133,7 +134,7 @@ class OpenChat implements Chat {
   async addressMessage(): Promise<string> {
     const { wallet, identity, settled, readTime } = this.#context;
     await settled();
-    return wallet.chats.writeMessage(identity, { kind: "address", time: readTime() });
+    return wallet[INTERNALS].chats.writeMessage(identity, { kind: "address", time: readTime() });
   }
 
   subscribe(listener: (changedIds: readonly string[]) => void): () => void {

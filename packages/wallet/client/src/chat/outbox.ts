@@ -2,8 +2,10 @@
  * Follows the drafts in the wallet's store, which every tab shares, and announces each payment once it is in the ledger.
  * It never pays. The wallet decides when a draft may be removed.
  */
+
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { ChatIdentity, DraftState } from "@mobilecoin-ts/sdk/internal/values";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { toError } from "../flow/external-store.ts";
 import type { FlowWallet } from "../flow/flow-wallet.ts";
 import { PaymentSender } from "../flow/payment-sender.ts";
@@ -60,8 +62,11 @@ export class Outbox {
       this.#stale = new Set();
       try {
         const listed =
-          stale === "all" ? [...this.#items.keys(), ...(await wallet.chats.listDrafts(identity))] : stale;
-        for (const key of new Set(listed)) this.#apply(key, await wallet.chats.readDraft(identity, key));
+          stale === "all"
+            ? [...this.#items.keys(), ...(await wallet[INTERNALS].chats.listDrafts(identity))]
+            : stale;
+        for (const key of new Set(listed))
+          this.#apply(key, await wallet[INTERNALS].chats.readDraft(identity, key));
       } catch (error) {
         this.#stale = "all";
         throw error;
@@ -134,7 +139,7 @@ export class Outbox {
         await send(draft.conversation, finish.text);
         item.isAnnounced = true;
       }
-      await wallet.chats.removeDraft(identity, draft.key, revision);
+      await wallet[INTERNALS].chats.removeDraft(identity, draft.key, revision);
       await this.refresh([draft.key]);
     };
     item.finishing = run()

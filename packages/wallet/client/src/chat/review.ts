@@ -1,7 +1,14 @@
 /** Reviews and pays a draft with the classes behind `usePayment`, so that both follow the same rules. */
+
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { AmountLike, Payee } from "@mobilecoin-ts/sdk";
-import { type ChatIdentity, checkAction, type Draft, SdkError } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  type ChatIdentity,
+  checkAction,
+  type Draft,
+  INTERNALS,
+  SdkError,
+} from "@mobilecoin-ts/sdk/internal/values";
 import { type ExternalStore, toError } from "../flow/external-store.ts";
 import type { FlowWallet } from "../flow/flow-wallet.ts";
 import { PaymentReview } from "../flow/payment-review.ts";
@@ -98,7 +105,7 @@ export async function reviewOrder(
   }
   if (quote === undefined) throw error;
 
-  const { payments } = await wallet.findPossibleRepeats({
+  const { payments } = await wallet[INTERNALS].findPossibleRepeats({
     to: toAddress,
     ...quote.amount,
     idempotencyKey: key,
@@ -111,7 +118,7 @@ export async function reviewOrder(
     let hasSaved = false;
     const save = () => {
       hasSaved = true;
-      return saves.run(() => wallet.chats.saveDraft(context.identity, draft));
+      return saves.run(() => wallet[INTERNALS].chats.saveDraft(context.identity, draft));
     };
     beforeStoring = () => context.requirePayable(order).then(save);
     reviewer.confirm();

@@ -2,6 +2,7 @@
  * A bubble reads the wallet only when one of its topics changes. Finding those topics takes one call per poll,
  * however many bubbles there are.
  */
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { FlowWallet } from "./flow-wallet.ts";
 import { getFeed } from "./wallet-feed.ts";
 
@@ -76,7 +77,7 @@ class ChangeFeed {
   constructor(wallet: FlowWallet, onIdle: () => void) {
     this.#onIdle = onIdle;
     this.#payments = new ChangeSource(async (previous) => {
-      const { position, ids } = await wallet.listChangedPayments(previous);
+      const { position, ids } = await wallet[INTERNALS].listChangedPayments(previous);
       if (previous === undefined) this.#notifyAll("payment", this.#payments.hasFailed);
       else if (ids === undefined) this.#notifyAll("payment");
       else for (const id of ids) this.#notify(`payment ${id}`);

@@ -1,4 +1,5 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Payment } from "@mobilecoin-ts/sdk/worker";
 import type { FlowWallet } from "./flow-wallet.ts";
@@ -54,7 +55,7 @@ export async function repeatCall(
   const payment = await wallet.payment(idempotencyKey);
   // Another tab may have stopped the payment, and the wallet would treat the retry as a new request.
   if (payment?.isCancelRequested) return payment;
-  const saved = await wallet.readSavedCall(idempotencyKey);
+  const saved = await wallet[INTERNALS].readSavedCall(idempotencyKey);
   if (saved !== undefined && saved.termsId !== (shownTermsId ?? saved.termsId)) return saved.payment;
   if (saved?.repetition !== undefined) {
     const { payees, options, merges } = saved.repetition;
@@ -71,7 +72,8 @@ export async function readArguments(
   idempotencyKey: string | undefined,
   own: PaymentCall | undefined,
 ): Promise<CallArguments> {
-  const saved = idempotencyKey === undefined ? undefined : await wallet.readSavedCall(idempotencyKey);
+  const saved =
+    idempotencyKey === undefined ? undefined : await wallet[INTERNALS].readSavedCall(idempotencyKey);
   const found = saved?.repetition ?? (own?.termsId === saved?.termsId ? own : undefined);
   if (found === undefined) throw cannotRetry();
   return found;
@@ -102,7 +104,7 @@ export async function readKey(wallet: FlowWallet, key: string): Promise<KeyFacts
   const payment = await wallet.payment(key);
   const isRecorded = payment !== undefined;
   const mayRestart = !isRecorded || (payment.outcome === "unpaid" && !payment.isCancelRequested);
-  const saved = mayRestart ? await wallet.readSavedCall(key) : undefined;
+  const saved = mayRestart ? await wallet[INTERNALS].readSavedCall(key) : undefined;
   const { mayBeRunning: isRunning = false, termsId, rejection } = saved ?? {};
   return { payment: payment ?? saved?.payment, isRecorded, isRunning, termsId, rejection };
 }

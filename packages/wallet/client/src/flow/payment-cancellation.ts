@@ -3,6 +3,7 @@
  * unfinished and holds their fee limits, so this driver only chooses when to resume them. It has no timer.
  */
 
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Payment } from "@mobilecoin-ts/sdk/worker";
 import { type Topic, type Watch, watchChanges } from "./change-feed.ts";
@@ -68,7 +69,9 @@ class CancellationDriver {
   async request({ id, tokenId, fee: ownFee }: Payment): Promise<void> {
     // The limit only protects the fee, so a failure to read it must not keep the payment from being stopped.
     const saved =
-      ownFee === undefined ? await this.#wallet.readSavedCall(id).catch(() => undefined) : undefined;
+      ownFee === undefined
+        ? await this.#wallet[INTERNALS].readSavedCall(id).catch(() => undefined)
+        : undefined;
     const fee = ownFee ?? saved?.repetition?.options.maxFee;
     const limit =
       typeof fee === "bigint" ? { maxFee: { value: fee * CANCELLATION_FEE_FACTOR, tokenId } } : {};
@@ -107,7 +110,7 @@ class CancellationDriver {
     if (candidates?.length === 0) return;
     this.#changed = new Set();
     // The next poll repeats a failed read.
-    const ids = await this.#wallet.listCancellations(candidates).catch(() => undefined);
+    const ids = await this.#wallet[INTERNALS].listCancellations(candidates).catch(() => undefined);
     this.#hasReadFailed = ids === undefined;
     if (ids === undefined) {
       this.#changed = "all";

@@ -1,5 +1,5 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
-import { checkAction, checkCall } from "@mobilecoin-ts/sdk/internal/values";
+import { checkAction, checkCall, INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { type Watch, watchChanges } from "./change-feed.ts";
@@ -177,7 +177,7 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     const load = async () => {
       const [quoted] = await Promise.all([this.#wallet.quote(payees, options), this.#check?.()]);
       // The quote has synced, and must never appear before its warning.
-      return { quoted, warning: await this.#wallet.findReplacement(payees, call.options) };
+      return { quoted, warning: await this.#wallet[INTERNALS].findReplacement(payees, call.options) };
     };
     load().then(
       ({ quoted, warning }) => {
@@ -224,7 +224,7 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   /** Returns whether one of these pending payments can land without the user's approval. */
   async #mayReturnChange(ids: readonly string[]): Promise<boolean> {
     // The next poll repeats a failed read.
-    const steps = await Promise.all(ids.map((id) => this.#wallet.findNextStep(id).catch(toError)));
+    const steps = await Promise.all(ids.map((id) => this.#wallet[INTERNALS].findNextStep(id).catch(toError)));
     return steps.some((step) => step !== "approveFee");
   }
 

@@ -3,7 +3,13 @@
  * reported `paid` or `unpaid`, so no sequence of clicks, renders and remounts pays twice.
  */
 
-import { checkAction, decideOutcome, isKeyError, readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  checkAction,
+  decideOutcome,
+  INTERNALS,
+  isKeyError,
+  readKeyRejection,
+} from "@mobilecoin-ts/sdk/internal/values";
 // Unlike the worker's `createIdempotencyKey`, this one works both with and without Web Crypto.
 import { createIdempotencyKey, readOutcome, SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Payment, PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
@@ -59,7 +65,7 @@ export function identifyReceipt(payment: Payment | undefined): string | undefine
 export interface SenderState extends PaymentState {
   /** Whether a read has found no payment for the key. */
   readonly wasAbsent?: boolean;
-  readonly nextStep?: Awaited<ReturnType<FlowWallet["findNextStep"]>>;
+  readonly nextStep?: Awaited<ReturnType<FlowWallet[typeof INTERNALS]["findNextStep"]>>;
   readonly cancelError?: Error | undefined;
   readonly loadedReceipt?: { readonly id: string; readonly text: string };
 }
@@ -292,7 +298,9 @@ export class PaymentSender extends ExternalStore<SenderState> {
   /** Loads the payment's next step. Returns false if the next poll has to repeat the read. */
   async #loadNextStep(payment: Payment, generation: number): Promise<boolean> {
     const mayNeedStep = payment.isCancelRequested || payment.outcome === "unknown";
-    const nextStep = mayNeedStep ? await this.#wallet.findNextStep(payment.id).catch(toError) : undefined;
+    const nextStep = mayNeedStep
+      ? await this.#wallet[INTERNALS].findNextStep(payment.id).catch(toError)
+      : undefined;
     if (nextStep instanceof Error || generation !== this.#generation) return false;
     const isCancelling = nextStep === "resumeCancellation";
     const cancelError = isCancelling ? getCancellations(this.#wallet).readError(payment.id) : undefined;

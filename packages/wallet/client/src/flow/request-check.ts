@@ -1,3 +1,4 @@
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { FlowWallet } from "./flow-wallet.ts";
 
@@ -14,6 +15,6 @@ export async function requireUnpaidRequest(
   code: string,
   key: string | undefined,
 ): Promise<void> {
-  const total = await wallet.readRequestTotal(code, key);
+  const total = await wallet[INTERNALS].readRequestTotal(code, key);
   if (total?.paid.length || total?.pending.length || total?.hasUnknownShare) throw PARTLY_PAID;
 }

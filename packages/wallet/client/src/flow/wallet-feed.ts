@@ -1,3 +1,4 @@
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { ExternalStore, toError } from "./external-store.ts";
 import type { FlowWallet } from "./flow-wallet.ts";
 
@@ -18,9 +19,9 @@ interface FeedState {
 }
 
 /** Returns the user's payments that can still land, including stopped ones. */
-export function listUnfinished({ openPayments, abandonedPayments }: FlowWallet): FlowWallet["openPayments"] {
-  const stopped = abandonedPayments.filter(({ isCancelRequested }) => isCancelRequested);
-  return [...openPayments, ...stopped].filter(
+export function listUnfinished(wallet: FlowWallet): FlowWallet["openPayments"] {
+  const stopped = wallet[INTERNALS].abandonedPayments.filter(({ isCancelRequested }) => isCancelRequested);
+  return [...wallet.openPayments, ...stopped].filter(
     ({ outcome, purpose, cancels }) => outcome === "unknown" && purpose === "pay" && cancels === undefined,
   );
 }

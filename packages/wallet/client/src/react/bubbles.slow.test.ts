@@ -1,6 +1,7 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { wallClock } from "@mobilecoin-ts/runtime";
 import { memoryStore, type PayOptions, SdkError } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { createIdempotencyKey, mainnet, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
@@ -172,7 +173,7 @@ test("a retry ignores earlier payments, stopped calls, other amounts and other r
   await payDirectly({ ...invoice, paymentRequestId: 8n });
   await failAnother({ ...invoice, paymentRequestId: 8n });
   await failAnother();
-  await (await openTab()).stop(key);
+  await (await openTab())[INTERNALS].stop(key);
   bubble.now.retry();
   await poll(() => bubble.now.actions.review !== undefined || bubble.now.status === "paid").toBe(true);
   expect(bubble.now.status).toBe("paid");
@@ -218,7 +219,7 @@ describe("a replaced payment", () => {
     expect(bubble.now.display.error).toBeUndefined();
     await failAnother();
     await poll(() => bubble.now.display.error).toMatchObject(replaced);
-    await (await openTab()).stop(key);
+    await (await openTab())[INTERNALS].stop(key);
     await poll(() => bubble.now.display.error).toBeUndefined();
   });
 });
@@ -335,7 +336,7 @@ test.each([
 ])("nothing resumes after a plain stop that follows %s", async (_name, fail) => {
   await fail();
   const wallet = await openTab();
-  await wallet.stop(key);
+  await wallet[INTERNALS].stop(key);
   const bubble = await mountBubble(wallet);
   await wallet.cancel(key, { resumesCall: true });
   expect([readBubble(bubble), ledger.proposed]).toEqual([["notSent", "cancel"], []]);
@@ -346,10 +347,10 @@ test("a new request ends a saved cancellation, even if the request fails", async
   const wallet = await openTab();
   goOffline();
   const bubble = await mountBubble(wallet);
-  expect(await wallet.findNextStep(key)).toBe("resumeCancellation");
+  expect(await wallet[INTERNALS].findNextStep(key)).toBe("resumeCancellation");
   bubble.now.pay(invoice);
   await poll(() => bubble.now.error).toBeDefined();
-  expect(await wallet.findNextStep(key)).toBeUndefined();
+  expect(await wallet[INTERNALS].findNextStep(key)).toBeUndefined();
 });
 
 test("a submitted payment is cancelling until the resumed cancellation lands", async () => {
@@ -423,7 +424,7 @@ describe("a stuck payment", () => {
     const wallet = await openTab();
     const other = await mountBubble(wallet);
     await confirmStuck();
-    expect(await wallet.findNextStep(key)).toBe("approveFee");
+    expect(await wallet[INTERNALS].findNextStep(key)).toBe("approveFee");
     await poll(() => other.now.actions.review).toBeDefined();
     other.now.actions.review?.();
     await poll(() => other.now.quote).toBeDefined();
@@ -479,7 +480,7 @@ describe("an offline cancellation", () => {
   ])("resumes in %s alone after a reload and a failed read", async (_name, useHook) => {
     await cancelOffline();
     const wallet = await openTab();
-    vi.spyOn(wallet, "listCancellations").mockRejectedValueOnce(new Error("the store is busy"));
+    vi.spyOn(wallet[INTERNALS], "listCancellations").mockRejectedValueOnce(new Error("the store is busy"));
     mount(() => useHook(wallet));
     await poll(() => isCancelled(wallet)).toBe(true);
   });
@@ -503,7 +504,7 @@ describe("an offline cancellation", () => {
     await waitForPolls(wallet);
     await cancelOffline();
     await poll(() => isCancelled(wallet)).toBe(true);
-    const list = vi.spyOn(wallet, "listCancellations");
+    const list = vi.spyOn(wallet[INTERNALS], "listCancellations");
     await poll(async () => {
       list.mockClear();
       await waitForPolls(wallet);
@@ -566,10 +567,10 @@ test.each(["paid", "cancelled"])(
       vi.spyOn(ledger, name).mockImplementation(() => {
         throw new SdkError("NodeUnavailable", "offline");
       });
-    expect([await restored.readSyncedKey(key), await restored.readSyncedKey("unused")]).toEqual([
-      state,
-      "open",
-    ]);
+    expect([
+      await restored[INTERNALS].readSyncedKey(key),
+      await restored[INTERNALS].readSyncedKey("unused"),
+    ]).toEqual([state, "open"]);
   },
 );
 
@@ -593,7 +594,7 @@ test("another tab shows a payment as unknown during its merges, and a stop there
   await waitForPolls(wallet);
   await poll(() => other.now.payment).toBeDefined();
   expect(other.now.status).toBe("unknown");
-  await otherTab.stop(key);
+  await otherTab[INTERNALS].stop(key);
   release();
   await poll(() => bubble.now.status).not.toBe("pending");
   expect(bubble.now).toMatchObject({ status: "unpaid", payment: { isCancelRequested: true } });
@@ -682,9 +683,9 @@ test("a bubble notices a change that many later ones have displaced", async () =
   const [wallet, other] = [await openTab(), await openTab()];
   const bubble = await mountBubble(wallet);
   const suspended = Promise.withResolvers<void>();
-  const list = wallet.listChangedPayments.bind(wallet);
+  const list = wallet[INTERNALS].listChangedPayments.bind(wallet[INTERNALS]);
   const polls = vi
-    .spyOn(wallet, "listChangedPayments")
+    .spyOn(wallet[INTERNALS], "listChangedPayments")
     .mockImplementation((position) => suspended.promise.then(() => list(position)));
   await poll(() => polls.mock.calls.length).toBe(1);
   await (await other.pay(invoice, { idempotencyKey: key })).confirmed();

@@ -1,5 +1,6 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { memoryStore } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { createIdempotencyKey, mainnet, openWallet } from "@mobilecoin-ts/sdk/worker";
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
@@ -202,7 +203,7 @@ test("retry does not request a payment that was stopped", async () => {
   ledger.fate = "forgotten";
   app.now.send.pay(invoice);
   await poll(() => ledger.proposed.length).toBeGreaterThan(0);
-  await app.now.wallet!.stop("order-1");
+  await app.now.wallet![INTERNALS].stop("order-1");
   await poll(() => app.now.send).toMatchObject({ status: "unknown", payment: { isCancelRequested: true } });
   const pay = vi.spyOn(app.now.wallet!, "pay");
   app.now.send.retry();

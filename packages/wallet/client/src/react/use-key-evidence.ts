@@ -1,10 +1,11 @@
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
 import { MessageCheck } from "./message-check.ts";
 import { useStore } from "./use-store.ts";
 
 interface KeyReading {
-  readonly evidence: Awaited<ReturnType<PageWallet["readSyncedKey"]>> | undefined;
+  readonly evidence: Awaited<ReturnType<PageWallet[typeof INTERNALS]["readSyncedKey"]>> | undefined;
   readonly isReading: boolean;
 }
 
@@ -13,7 +14,7 @@ export function useKeyEvidence(wallet: PageWallet | undefined, key: string | und
   const check = useMemo(() => {
     if (wallet === undefined || key === undefined) return undefined;
     return new MessageCheck(wallet, {
-      check: () => wallet.readSyncedKey(key),
+      check: () => wallet[INTERNALS].readSyncedKey(key),
       listTopics: (state) => (state === "paid" || state === "cancelled" ? [] : ["outputs"]),
     });
   }, [wallet, key]);

@@ -1,3 +1,4 @@
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
 import type { CallArguments } from "../flow/payment-call.ts";
@@ -17,7 +18,7 @@ export function useReplacement(
     return new MessageCheck(wallet, {
       async check() {
         const { payees, options } = await readCall();
-        return { warning: await wallet.findReplacement(payees, options) };
+        return { warning: await wallet[INTERNALS].findReplacement(payees, options) };
       },
       listTopics: () => ["payments"],
     });

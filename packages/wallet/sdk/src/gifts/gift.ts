@@ -8,8 +8,9 @@ import {
   giftCodeShortHash,
   recoverSharedSecret,
 } from "@mobilecoin-ts/transaction";
-import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
+import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
+import type { PaymentContext } from "../payments/context.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
 
@@ -48,6 +49,23 @@ export class Gift implements Amount {
   get code(): string {
     return codeOf(requireSpendKey(this.#account), this.#output);
   }
+}
+
+/** Returns the account's gifts as of the last sync. */
+export async function listSyncedGifts({ account, source }: PaymentContext): Promise<readonly Gift[]> {
+  const gifts: Gift[] = [];
+  for (const output of await source.outputs.filter(isGift))
+    gifts.push(await readGift(account, source.outputs, output));
+  return gifts;
+}
+
+/** Returns the gift whose output has this public key, if the wallet has synced it. */
+export async function findSyncedGift(
+  { account, source }: PaymentContext,
+  publicKey: Uint8Array,
+): Promise<Gift | undefined> {
+  const output = (await source.outputs.load([publicKey])).findByPublicKey(publicKey);
+  return output && readGift(account, source.outputs, output);
 }
 
 /** Returns the gift that an output funds. Throws the store's errors. */

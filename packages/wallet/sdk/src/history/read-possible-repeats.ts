@@ -36,7 +36,7 @@ export interface RepeatSources {
 
 const PAGE_SIZE = 64;
 
-/** Implements `OpenWallet.findPossibleRepeats`. Throws the store's errors, or the signal's abort reason. */
+/** Implements `WalletInternals.findPossibleRepeats`. Throws the store's errors, or the signal's abort reason. */
 export async function readPossibleRepeats(
   sources: RepeatSources,
   { to: recipient, value, tokenId, idempotencyKey: id }: RepeatQuery,

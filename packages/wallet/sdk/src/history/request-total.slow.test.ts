@@ -1,5 +1,6 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test } from "vitest";
+import { INTERNALS } from "../internals-key.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -50,34 +51,43 @@ test("adds up the parts for each token, and ignores other ids and payees", async
   await pay(part(4n, { to: other }));
   await pay(part(4n, { paymentRequestId: 43n }));
   const otherToken = { value: 5n * MOB, tokenId: 1n };
-  expect(await payer.readRequestTotal(request)).toMatchObject({
+  expect(await payer[INTERNALS].readRequestTotal(request)).toMatchObject({
     paid: [mob(1n), otherToken],
     remaining: mob(2n),
   });
   await pay(part(2n), { idempotencyKey: "the rest" });
   const total = { paid: [mob(3n), otherToken], pending: [], remaining: mob(0n), hasUnknownShare: false };
   for (const wallet of [payer, await restore()])
-    expect(await wallet.readRequestTotal(request)).toMatchObject(total);
+    expect(await wallet[INTERNALS].readRequestTotal(request)).toMatchObject(total);
   const openEnded = shop.paymentRequest({ id: ID }).code;
-  expect(await payer.readRequestTotal(openEnded)).toMatchObject({ ...total, remaining: undefined });
+  expect(await payer[INTERNALS].readRequestTotal(openEnded)).toMatchObject({
+    ...total,
+    remaining: undefined,
+  });
   for (const code of [shop.paymentRequest({ id: 0n }).code, String(shop.address), "alice"])
-    expect(await payer.readRequestTotal(code)).toBeUndefined();
+    expect(await payer[INTERNALS].readRequestTotal(code)).toBeUndefined();
 });
 
 test("counts a payment that leaves no change", async () => {
   const payment = await payer.sweep(shop.address, { paymentRequestId: ID });
   await payment.confirmed(QUICKLY);
-  const { paid } = (await (await restore()).readRequestTotal(request)) ?? {};
+  const { paid } = (await (await restore())[INTERNALS].readRequestTotal(request)) ?? {};
   expect(paid).toEqual([{ value: payment.amount, tokenId: 0n }]);
 });
 
 test("counts batches and change on other subaddresses", async () => {
   await pay([part(1n), part(4n, { to: other })]);
   await pay(part(2n), { changeTo: 1n });
-  expect(await payer.readRequestTotal(request)).toMatchObject({ paid: [mob(3n)], remaining: mob(0n) });
+  expect(await payer[INTERNALS].readRequestTotal(request)).toMatchObject({
+    paid: [mob(3n)],
+    remaining: mob(0n),
+  });
   await pay([part(4n, { to: other }), part(1n)]);
-  expect(await payer.readRequestTotal(request)).toMatchObject({ paid: [mob(4n)], hasUnknownShare: false });
-  expect(await (await restore()).readRequestTotal(request)).toMatchObject({
+  expect(await payer[INTERNALS].readRequestTotal(request)).toMatchObject({
+    paid: [mob(4n)],
+    hasUnknownShare: false,
+  });
+  expect(await (await restore())[INTERNALS].readRequestTotal(request)).toMatchObject({
     paid: [mob(2n)],
     hasUnknownShare: true,
   });
@@ -88,12 +98,12 @@ test("reports a payment as pending until it lands, except to its own key", async
   ledger.fate = "forgotten";
   const payment = await payer.pay(part(2n));
   await payer.pay(part(1n, { paymentRequestId: 43n }));
-  expect(await payer.readRequestTotal(request)).toMatchObject({ paid: [], pending: [mob(2n)] });
-  expect(await payer.readRequestTotal(request, payment.id)).toMatchObject({ pending: [] });
+  expect(await payer[INTERNALS].readRequestTotal(request)).toMatchObject({ paid: [], pending: [mob(2n)] });
+  expect(await payer[INTERNALS].readRequestTotal(request, payment.id)).toMatchObject({ pending: [] });
   ledger.fate = "appended";
   await ledger.propose(ledger.proposed[0]!);
   await payer.sync();
-  expect(await payer.readRequestTotal(request)).toMatchObject({ paid: [mob(2n)], pending: [] });
+  expect(await payer[INTERNALS].readRequestTotal(request)).toMatchObject({ paid: [mob(2n)], pending: [] });
 });
 
 test("a wallet that is restored over Fog finds the total", async () => {
@@ -107,5 +117,8 @@ test("a wallet that is restored over Fog finds the total", async () => {
   await (await first.pay({ to: code })).confirmed(QUICKLY);
   await using restored = await openWallet({ network: network.fog, account: account! });
   await restored.sync();
-  expect(await restored.readRequestTotal(code)).toMatchObject({ paid: [mob(3n)], remaining: mob(0n) });
+  expect(await restored[INTERNALS].readRequestTotal(code)).toMatchObject({
+    paid: [mob(3n)],
+    remaining: mob(0n),
+  });
 });

@@ -25,7 +25,7 @@ export class RequestTotals {
     this.#readOutputs = readOutputs;
   }
 
-  /** Implements `OpenWallet.readRequestTotal`. */
+  /** Implements `WalletInternals.readRequestTotal`. */
   async read(code: string, exceptKey: string | undefined): Promise<RequestTotal | undefined> {
     const request = decodeRequest(code);
     if (request === undefined || request.paymentId === 0n) return undefined;

@@ -5,6 +5,7 @@
 
 import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
+import { INTERNALS } from "../internals-key.ts";
 import type { Token } from "../network/network.ts";
 import type { HistoryEntry, HistoryOptions, HistoryPage } from "./entry.ts";
 import { type RangeOptions, resolveRange } from "./statement-range.ts";
@@ -43,7 +44,7 @@ interface TokenBalances {
 }
 
 interface StatementWallet {
-  owned(): OwnedOutputs;
+  readonly [INTERNALS]: { readonly outputs: OwnedOutputs };
   history(options: HistoryOptions): Promise<HistoryPage>;
 }
 
@@ -60,7 +61,7 @@ interface StatementOptions extends RangeOptions, Pick<HistoryOptions, "contacts"
  * @throws RangeError if the range is invalid, or the wallet cannot determine its balances.
  */
 export async function openStatement(wallet: StatementWallet, options: StatementOptions): Promise<Statement> {
-  const outputs = wallet.owned();
+  const { outputs } = wallet[INTERNALS];
   if (outputs.coverage.hasMissingRecords) {
     throw new RangeError(
       "Fog is missing a payment to this account, so a statement would be incomplete: run a recovery scan, or use a ledger with --ledger-db",

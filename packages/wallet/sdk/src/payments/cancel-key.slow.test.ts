@@ -2,6 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
+import { INTERNALS } from "../internals-key.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, OTHER_FEE, walletOf } from "../testing/people.ts";
@@ -40,18 +41,18 @@ test.each(KEYS)(
   async (_, id) => {
     ledger.fund(shop.defaultSubaddress, [MOB], 1n);
     await using wallet = await walletOf(shop, ledger);
-    expect(await wallet.readKey(id)).toBe("open");
-    expect(await wallet.readStop(id)).toMatchObject({ isStopped: false });
-    expect(await wallet.cancelKey(id, { ...polling, tokenId: 1n })).toBe("cancelled");
+    expect(await wallet[INTERNALS].readKey(id)).toBe("open");
+    expect(await wallet[INTERNALS].readStop(id)).toMatchObject({ isStopped: false });
+    expect(await wallet[INTERNALS].cancelKey(id, { ...polling, tokenId: 1n })).toBe("cancelled");
     await using other = await walletOf(shop, ledger);
     for (const payer of [wallet, other]) {
       await expect(payer.pay(invoice, { idempotencyKey: id })).rejects.toMatchObject({
         data: { by: "cancellation" },
       });
-      expect(await payer.cancelKey(id)).toBe("cancelled");
+      expect(await payer[INTERNALS].cancelKey(id)).toBe("cancelled");
     }
     await using late = await openLateWallet();
-    await expect(late.cancelKey(id)).rejects.toMatchObject(contested);
+    await expect(late[INTERNALS].cancelKey(id)).rejects.toMatchObject(contested);
     expect(ledger.proposed).toHaveLength(1);
   },
 );
@@ -66,7 +67,7 @@ test.each(KEYS)(
     ledger.proposed.length = 0;
     await using unsynced = await walletOf(shop, ledger);
     await using late = await openLateWallet();
-    for (const wallet of [payer, unsynced, late]) expect(await wallet.cancelKey(id)).toBe("paid");
+    for (const wallet of [payer, unsynced, late]) expect(await wallet[INTERNALS].cancelKey(id)).toBe("paid");
     expect(ledger.proposed).toEqual([]);
   },
 );
@@ -82,9 +83,9 @@ test("does not cancel a key whose lock is change that release 0.2 sent to a suba
     txPrivateKey: deriveLockKey(shop, "order-1", 0),
   });
   ledger.append([txOut], [unspent[0]!.keyImage]);
-  expect(await wallet.cancelKey("order-1")).toBe("paid");
+  expect(await wallet[INTERNALS].cancelKey("order-1")).toBe("paid");
   await using late = await openLateWallet();
-  await expect(late.cancelKey("order-1")).rejects.toMatchObject(contested);
+  await expect(late[INTERNALS].cancelKey("order-1")).rejects.toMatchObject(contested);
   expect(ledger.proposed).toEqual([]);
 });
 
@@ -98,9 +99,9 @@ test.each(["unreached", "rejected"])(
       vi.spyOn(ledger, "propose").mockRejectedValueOnce(
         new SdkError("NodeUnavailable", "down", { data: { taken: "no" } }),
       );
-    await expect(wallet.cancelKey("order-1", polling)).rejects.toThrow("did not complete");
+    await expect(wallet[INTERNALS].cancelKey("order-1", polling)).rejects.toThrow("did not complete");
     await expect(wallet.pay(invoice, key)).rejects.toMatchObject(stopped);
-    expect(await wallet.cancelKey("order-1", { ...polling, tokenId: 1n })).toBe("cancelled");
+    expect(await wallet[INTERNALS].cancelKey("order-1", { ...polling, tokenId: 1n })).toBe("cancelled");
     expect(await wallet.payment(cancellationIdOf("order-1"))).toMatchObject({ tokenId: 1n, fee: OTHER_FEE });
   },
 );
@@ -109,19 +110,21 @@ test("a replaced cancellation that lands reports its own token", async () => {
   ledger.fund(shop.defaultSubaddress, [MOB], 1n);
   await using wallet = await walletOf(shop, ledger);
   ledger.fates.push("rejected", "forgotten");
-  await expect(wallet.cancelKey("order-1")).rejects.toMatchObject({ code: "Rejected" });
-  expect(await wallet.cancelKey("order-1", { ...polling, tokenId: 1n, untilAccepted: true })).toBe("open");
+  await expect(wallet[INTERNALS].cancelKey("order-1")).rejects.toMatchObject({ code: "Rejected" });
+  expect(await wallet[INTERNALS].cancelKey("order-1", { ...polling, tokenId: 1n, untilAccepted: true })).toBe(
+    "open",
+  );
   await ledger.propose(ledger.proposed[0]!);
-  expect(await wallet.readKey("order-1")).toBe("cancelled");
+  expect(await wallet[INTERNALS].readKey("order-1")).toBe("cancelled");
   expect(await wallet.payment(cancellationIdOf("order-1"))).toMatchObject({ tokenId: 0n, fee: FEE });
 });
 
 test("a copy of a cancellation's outputs does not count as a cancellation", async () => {
   ledger.fate = "forgotten";
   await using wallet = await walletOf(shop, ledger);
-  await wallet.cancelKey("order-1", { untilAccepted: true });
+  await wallet[INTERNALS].cancelKey("order-1", { untilAccepted: true });
   ledger.append(ledger.proposed[0]!.prefix.outputs);
-  await expect(wallet.readKey("order-1")).rejects.toMatchObject(contested);
+  await expect(wallet[INTERNALS].readKey("order-1")).rejects.toMatchObject(contested);
 });
 
 test("rejects an adopted transaction until it is paid, and an open key at block version 0", async () => {
@@ -130,11 +133,11 @@ test("rejects an adopted transaction until it is paid, and an open key at block 
   await expect(payer.pay(invoice, key)).rejects.toMatchObject({ code: "Rejected" });
   await using wallet = await walletOf(shop, ledger);
   await wallet.adopt("copy", ledger.proposed[0]!, { isSent: false });
-  await expect(wallet.cancelKey("copy")).rejects.toThrow("cannot cancel this transaction");
+  await expect(wallet[INTERNALS].cancelKey("copy")).rejects.toThrow("cannot cancel this transaction");
   await (await wallet.submit("copy")).confirmed(polling);
-  expect(await wallet.cancelKey("copy")).toBe("paid");
+  expect(await wallet[INTERNALS].cancelKey("copy")).toBe("paid");
   ledger.blockVersion = 0;
-  await expect(wallet.cancelKey("order-2")).rejects.toThrow("block version 0");
+  await expect(wallet[INTERNALS].cancelKey("order-2")).rejects.toThrow("block version 0");
 });
 
 test("over Fog, cancels an open key, and finds a payment that has no Fog hints", async () => {
@@ -148,6 +151,6 @@ test("over Fog, cancels an open key, and finds a payment that has no Fog hints",
   await payer.pay(invoice, key);
   network.fund(account.defaultSubaddress, [MOB]);
   await using wallet = await openWallet({ account, network: network.fog });
-  expect(await wallet.cancelKey("order-1", polling)).toBe("paid");
-  expect(await wallet.cancelKey("order-2", polling)).toBe("cancelled");
+  expect(await wallet[INTERNALS].cancelKey("order-1", polling)).toBe("paid");
+  expect(await wallet[INTERNALS].cancelKey("order-2", polling)).toBe("cancelled");
 });

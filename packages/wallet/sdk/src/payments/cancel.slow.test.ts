@@ -2,6 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
+import { INTERNALS } from "../internals-key.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
@@ -151,11 +152,15 @@ test.for(["cancel", "cancelKey"] as const)("%s stops even if maxFee is invalid",
   await using wallet = await walletOf(shop, ledger);
   await wallet.pay(invoice, key);
   for (const maxFee of [-1n, "1.2.3 MOB", { value: FEE, tokenId: 1n }]) {
-    await expect(wallet[method]("order-1", { maxFee })).rejects.toMatchObject({
+    const call =
+      method === "cancel"
+        ? wallet.cancel("order-1", { maxFee })
+        : wallet[INTERNALS].cancelKey("order-1", { maxFee });
+    await expect(call).rejects.toMatchObject({
       code: "InvalidPayment",
       data: { outcome: "unknown" },
     });
-    expect(await wallet.readStop("order-1")).toMatchObject({ isStopped: true });
+    expect(await wallet[INTERNALS].readStop("order-1")).toMatchObject({ isStopped: true });
   }
 });
 

@@ -99,7 +99,7 @@ async function resumeCancellation(
   return decided ?? journal.read(id);
 }
 
-/** Implements `OpenWallet.cancelKey`. */
+/** Implements `WalletInternals.cancelKey`. */
 export async function cancelKey(
   core: PaymentContext,
   key: string,
@@ -131,7 +131,7 @@ export async function cancelKey(
   return result ?? "open";
 }
 
-/** Implements `OpenWallet.readKey`. */
+/** Implements `WalletInternals.readKey`. */
 export async function readKey(
   { account, pipeline }: PaymentContext,
   key: string,

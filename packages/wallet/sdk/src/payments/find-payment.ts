@@ -4,7 +4,18 @@ import { type Tx, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
 import type { Journal } from "./journal/journal.ts";
 import { compareMatches, type KeyMatch } from "./journal/payment-keys-index.ts";
+import type { Payment, PaymentAttempt } from "./payment.ts";
 import { decodeReceipt } from "./receipts.ts";
+
+export interface FoundPayment {
+  /**
+   * The payment that the match belongs to. Use its `outcome`, and not the attempt's state, to decide whether to pay
+   * again.
+   */
+  readonly payment: Payment;
+  /** The attempt that matches the query, or undefined if the match is a transaction that another device built. */
+  readonly attempt: PaymentAttempt | undefined;
+}
 
 /** Identifies a payment by part of one of its transactions. Hashes and keys are 32 bytes or 64 hex digits. */
 export type PaymentQuery =

@@ -77,7 +77,7 @@ export async function* mergeSteps(
 /** Selects the inputs of a move among the outputs that no open payment uses. An empty result sends nothing. */
 export type SelectMove = (unused: readonly WalletTxOut[], conditions: Conditions) => readonly WalletTxOut[];
 
-/** Implements `OpenWallet.moveOutputs`. */
+/** Implements `WalletInternals.moveOutputs`. */
 export async function moveOutputs(
   core: PaymentContext,
   tokenId: bigint,

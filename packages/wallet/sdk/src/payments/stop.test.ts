@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
+import { INTERNALS } from "../internals-key.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
@@ -86,7 +87,7 @@ test.each(["pay", "prepare"] as const)(
     ]);
 
     // This is how React Native repeats a call that a crash has interrupted.
-    const repeat = { ...key, discardsAtStart: (await wallet.countDiscards("order-1")) - 1 };
+    const repeat = { ...key, discardsAtStart: (await wallet[INTERNALS].countDiscards("order-1")) - 1 };
     await expect(wallet[method](invoice, repeat)).rejects.toMatchObject(stopped);
     await wallet[method](invoice, key);
     expect((await wallet.payments()).payments).toMatchObject([{ id: "order-1", amount: MOB }]);
@@ -98,7 +99,7 @@ test("an unanswered prompt delays neither the end of its calls nor the cancellat
   const authorize = vi.fn(() => new Promise<void>(() => {}));
   const calls = [1, 2].map(() => catchError(wallet.pay(invoice, { ...key, authorize })));
   await waitUntil(() => authorize.mock.calls.length);
-  expect(await wallet.cancelKey("order-1", polling)).toBe("cancelled");
+  expect(await wallet[INTERNALS].cancelKey("order-1", polling)).toBe("cancelled");
   expect(await Promise.all(calls)).toMatchObject([stopped, stopped]);
   expect(authorize).toHaveBeenCalledOnce();
 });
@@ -119,8 +120,8 @@ test("a gift that waits for change is stopped without a fee", async () => {
 
 test("a bar outlives a plain stop, and a request still finds another device's payment", async () => {
   await using wallet = await walletOf(shop, ledger);
-  await wallet.stop("order-1", { isFinal: true });
-  await wallet.stop("order-1");
+  await wallet[INTERNALS].stop("order-1", { isFinal: true });
+  await wallet[INTERNALS].stop("order-1");
   const prompt = vi.fn();
   await expect(wallet.pay(invoice, { ...key, authorize: prompt })).rejects.toMatchObject(stopped);
   await expect(wallet.sweep(invoice.to, { ...key, approve: prompt })).rejects.toMatchObject(stopped);

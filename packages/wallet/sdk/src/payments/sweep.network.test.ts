@@ -1,6 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { AccountKey, encodePrintable, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
+import { INTERNALS } from "../internals-key.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
@@ -220,7 +221,7 @@ test("merges nothing if another process stops it during its approval, and a new 
   const store = memoryStore();
   await using wallet = await walletOf(alice, ledger, store);
   await using other = await walletOf(alice, ledger, store);
-  const approve = async () => void (await other.stop("cold"));
+  const approve = async () => void (await other[INTERNALS].stop("cold"));
   await expect(wallet.sweep(cold, { ...key, approve })).rejects.toMatchObject({
     data: { isCancelRequested: true },
   });

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { inspect } from "node:util";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { INTERNALS } from "../internals-key.ts";
 import { mainnet } from "../network/mainnet.ts";
 import type { Payment } from "../payments/payment.ts";
 import { memoryStore } from "../store/memory-store.ts";
@@ -366,7 +367,7 @@ describe("if no WebView keeps running", () => {
 
 test("a stop ends a call that has stored nothing", async () => {
   const wallet = await open();
-  const authorize = async () => void (await wallet.stop("order-1"));
+  const authorize = async () => void (await wallet[INTERNALS].stop("order-1"));
   await expect(wallet.pay(invoice, { idempotencyKey: "order-1", authorize })).rejects.toMatchObject({
     retryable: false,
     data: { isCancelRequested: true },

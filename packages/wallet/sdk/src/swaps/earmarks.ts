@@ -1,4 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
 import {
   type SignedContingentInput,
   sciKeyImage,
@@ -31,6 +32,8 @@ export class GiftsAndOffers implements Earmarks {
   readonly #records: WalletRecords;
   readonly #source: AccountSource;
   readonly #onChange: () => void;
+  /** Keeps concurrent calls from storing an offer twice. Unlike the drafter's queue, it does not sync. */
+  readonly #restores = new TaskQueue();
   /**
    * The offers, keyed by hex key image. A key image can have several offers, because concurrent processes can offer the
    * same output.
@@ -84,6 +87,16 @@ export class GiftsAndOffers implements Earmarks {
   async add(offer: SignedContingentInput, usesOwnFog = false): Promise<void> {
     await this.#source.outputs.load([sciKeyImage(offer)]);
     await this.#store([offer], usesOwnFog);
+  }
+
+  /** Stores an offer unless it is listed as open. Returns whether it did. */
+  restore(offer: SignedContingentInput): Promise<boolean> {
+    return this.#restores.run(async () => {
+      await this.refresh();
+      const isStored = this.offers.some((other) => isSameOffer(other, offer));
+      if (!isStored) await this.add(offer);
+      return !isStored;
+    });
   }
 
   async #store(added: Offers, usesOwnFog = false): Promise<void> {

@@ -1,5 +1,4 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import {
   type SignedContingentInput,
@@ -24,7 +23,7 @@ import { historyMemos, sweepIntent } from "../payments/plan/intent.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { TokenSource } from "../tokens.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
-import { hasExpired, isSameOffer, readTombstone } from "./offer-log.ts";
+import { readTombstone } from "./offer-log.ts";
 import { acceptanceIntent, deriveShortSwapId } from "./swap-acceptance.ts";
 import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
@@ -78,8 +77,6 @@ export type SwapStatus =
 export class Swaps {
   readonly #core: PaymentContext;
   readonly #earmarks: GiftsAndOffers;
-  /** Keeps concurrent calls from storing an offer twice. Unlike the drafter's queue, it does not sync. */
-  readonly #restores = new TaskQueue();
 
   constructor(core: PaymentContext, earmarks: GiftsAndOffers) {
     this.#core = core;
@@ -224,41 +221,7 @@ export class Swaps {
         data: { reason: "otherAccount" },
       });
     }
-    await pipeline.drafter.exclusively(() => this.#store(restored));
-  }
-
-  /**
-   * @internal Works like `reserve` on the synced outputs, without using the network. The state is `unknown` if the wallet
-   * has not found the offered output. `isRestored` is true if the store lacked the offer, so that `history` may change.
-   *
-   * @throws SdkError `InvalidOffer` if the offer is malformed, and any error from the store.
-   */
-  async reserveSynced(
-    bytes: Uint8Array,
-  ): Promise<{ readonly state: "open" | "closed" | "unknown"; readonly isRestored: boolean }> {
-    const offer = readOffer(bytes);
-    const keyImage = sciKeyImage(offer);
-    const { outputs } = this.#core.source;
-    const own = (await outputs.load([keyImage])).find(keyImage);
-    const isExpired = hasExpired(offer, own?.spentIn ?? outputs.blockCount);
-    if (isExpired) return { state: "closed", isRestored: false };
-    if (own === undefined) return { state: "unknown", isRestored: false };
-    if (own.spentIn === undefined) return { state: "open", isRestored: await this.#store(offer) };
-
-    // The history needs a spent offer to recognize its swap.
-    const { offers } = await this.#earmarks.log.read(keyImage);
-    const isLogged = offers.some((other) => isSameOffer(other, offer));
-    return { state: "closed", isRestored: !isLogged && (await this.#store(offer)) };
-  }
-
-  /** Stores an offer unless it is listed as open. Returns whether it did. */
-  #store(offer: SignedContingentInput): Promise<boolean> {
-    return this.#restores.run(async () => {
-      await this.#earmarks.refresh();
-      const isStored = this.#earmarks.offers.some((other) => isSameOffer(other, offer));
-      if (!isStored) await this.#earmarks.add(offer);
-      return !isStored;
-    });
+    await pipeline.drafter.exclusively(() => this.#earmarks.restore(restored));
   }
 
   /**

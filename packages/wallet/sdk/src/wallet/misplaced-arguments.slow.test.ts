@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { Gifts } from "../gifts/gifts.ts";
+import { INTERNALS } from "../internals-key.ts";
 import { mainnet } from "../network/mainnet.ts";
 import { readOutcome } from "../payments/model/outcome.ts";
 import { SimulatedPhone } from "../react-native/testing/simulated-phone.ts";
@@ -9,6 +10,7 @@ import { memoryStore } from "../store/memory-store.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, listTransactions, MOB } from "../testing/people.ts";
+import { fieldsOf } from "../worker/fields-of.ts";
 import { openWallet as openInWorker } from "../worker/open-wallet.ts";
 import { serveWallets } from "../worker/serve-wallets.ts";
 import { openWallet } from "./open-wallet.ts";
@@ -42,16 +44,12 @@ const CHECKED: Readonly<Record<string, readonly unknown[]>> = {
   "swaps.reserve": [bytes],
 };
 
-/** The methods that move no funds, or whose arguments are only a file or come only from this repository's packages. */
+/** The methods that move no funds, or whose only argument is a file. */
 const UNCHECKED = `
-  acceptKeyImages acceptSigned addressAt applyBlock balance cancelKey catchUp
-  close countDiscards events findNextStep findPayment findPossibleRepeats findReplacement findUnfundedLock
-  fulfillSignerRequest hasSyncedLock history keyImageRequest listCancellations listChangedPayments maxSpendable
-  minimumFee moveOutputs onPayment owned payment paymentRequest payments proveReserve readKey readRequestTotal
-  readSavedCall readSignerRequest readStop readSyncedKey receivedOutputs reconcile recover resume save searchSubaddresses
-  stop sync trackSubaddresses transaction verifyReceipt viewKeysFile warmUp watch
-  computeMaxSpendable fetchConditions gifts.findSynced gifts.inspect gifts.list gifts.listSynced gifts.paymentId
-  swaps.inspect swaps.list swaps.paymentId swaps.reserveSynced`;
+  acceptKeyImages acceptSigned addressAt balance catchUp close events findPayment fulfillSignerRequest history
+  keyImageRequest maxSpendable minimumFee onPayment payment paymentRequest payments proveReserve readSignerRequest
+  receivedOutputs reconcile recover resume save searchSubaddresses sync trackSubaddresses transaction verifyReceipt
+  viewKeysFile warmUp watch gifts.inspect gifts.list gifts.paymentId swaps.inspect swaps.list swaps.paymentId`;
 
 let ledger: MemoryLedger;
 
@@ -110,6 +108,13 @@ describe.each([
   { kind: "worker", open: openWorker },
   { kind: "React Native", open: () => new SimulatedPhone(ledger).open({ account }) },
 ])("a $kind wallet", ({ open }) => {
+  test("keeps its private interface behind one key", async () => {
+    await using wallet = await open();
+    const names = Object.keys(fieldsOf(wallet[INTERNALS]));
+    expect(names).toEqual(expect.arrayContaining(["abandonedPayments", "chats", "stop"]));
+    expect([...names, "internals"].filter((name) => name in wallet)).toEqual([]);
+  });
+
   test("rejects misplaced arguments to every call, before it stores or sends anything", async () => {
     await using wallet = await open();
     const reads = vi.spyOn(ledger, "networkState");

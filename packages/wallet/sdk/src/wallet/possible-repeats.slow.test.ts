@@ -1,5 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, onTestFinished, test } from "vitest";
+import { INTERNALS } from "../internals-key.ts";
 import { mainnet } from "../network/mainnet.ts";
 import { SimulatedPhone } from "../react-native/testing/simulated-phone.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -31,9 +32,13 @@ test.each([
   await wallet.sync();
 
   const query = { to, value: MOB, tokenId: 0n };
-  expect(await wallet.findPossibleRepeats(query, { signal: new AbortController().signal })).toMatchObject({
+  expect(
+    await wallet[INTERNALS].findPossibleRepeats(query, { signal: new AbortController().signal }),
+  ).toMatchObject({
     payments: [{ id: "first", outcome: "paid", amount: MOB }],
   });
-  expect((await wallet.findPossibleRepeats({ ...query, value: 2n * MOB })).payments).toEqual([]);
-  expect((await wallet.findPossibleRepeats({ ...query, idempotencyKey: "first" })).payments).toEqual([]);
+  expect((await wallet[INTERNALS].findPossibleRepeats({ ...query, value: 2n * MOB })).payments).toEqual([]);
+  expect(
+    (await wallet[INTERNALS].findPossibleRepeats({ ...query, idempotencyKey: "first" })).payments,
+  ).toEqual([]);
 });

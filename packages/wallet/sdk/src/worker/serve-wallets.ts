@@ -1,5 +1,6 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import type { Snapshot } from "../account/snapshot.ts";
+import { INTERNALS } from "../internals-key.ts";
 import { localNetwork } from "../network/local-network.ts";
 import type { Network } from "../network/network.ts";
 import { applyNetworkUpdate, type NetworkUpdate } from "../network/stored-network.ts";
@@ -82,7 +83,7 @@ export async function serveWallet(
   sendState: (state: Fields) => void,
   warmsUp = true,
 ): Promise<
-  Pick<ServedWallet, "countDiscards" | "reportPayments"> & {
+  Pick<ServedWallet, "reportPayments"> & {
     readonly methods: Fields;
     readonly state: Fields;
   }
@@ -128,7 +129,7 @@ export async function serveWallet(
   return {
     methods: {
       ...methodsOf(wallet),
-      chats: methodsOf(wallet.chats),
+      internals: { ...methodsOf(wallet[INTERNALS]), chats: methodsOf(wallet[INTERNALS].chats) },
       gifts: methodsOf(wallet.gifts),
       swaps: methodsOf(wallet.swaps),
       sync: notifying(async (callOptions: Parameters<OpenWallet["sync"]>[0]) => {
@@ -156,7 +157,6 @@ export async function serveWallet(
       },
     },
     state: stateOf(wallet),
-    countDiscards: (id) => wallet.countDiscards(id),
     reportPayments: async (ids) => {
       for (const id of new Set([...ids, ...wallet.openPayments.map((open) => open.id)])) {
         const payment = await wallet.payment(id);
@@ -166,7 +166,9 @@ export async function serveWallet(
   };
 }
 
-function stateOf({ abandonedPayments, address, openPayments, rebuilt, snapshot }: OpenWallet): Fields {
+function stateOf(wallet: OpenWallet): Fields {
+  const { address, openPayments, rebuilt, snapshot } = wallet;
+  const { abandonedPayments } = wallet[INTERNALS];
   return { abandonedPayments, address, openPayments, rebuilt, snapshot: sentSnapshot(snapshot) };
 }
 

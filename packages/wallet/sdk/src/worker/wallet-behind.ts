@@ -1,4 +1,5 @@
 import { SdkError } from "../error.ts";
+import { INTERNALS } from "../internals-key.ts";
 import { followVisibility, pageVisibility, type Visibility } from "../sync/schedule/app-activity.ts";
 import type { EventOptions } from "../wallet/event-stream.ts";
 import { checkMethods } from "./checked-methods.ts";
@@ -22,7 +23,8 @@ export async function walletBehind(
     state = stateOf(received);
   });
   state = stateOf(served.state);
-  const methods = checkMethods(served.methods);
+  const { internals, ...methods } = checkMethods(served.methods);
+  const { abandonedPayments: _, ...properties } = state;
 
   const ended = closed();
   let closing: Promise<void> | undefined;
@@ -31,8 +33,14 @@ export async function walletBehind(
     return closing;
   };
   const wallet: PageWallet = {
-    ...state,
+    ...properties,
     ...methods,
+    [INTERNALS]: {
+      ...internals,
+      get abandonedPayments() {
+        return state.abandonedPayments;
+      },
+    },
     close,
     [Symbol.asyncDispose]: close,
     sync: async (...callOptions: Parameters<PageWallet["sync"]>) => {
@@ -55,7 +63,7 @@ export async function walletBehind(
     merge: async function* (...callOptions: Parameters<PageWallet["merge"]>) {
       yield* await methods.merge(...callOptions);
     },
-    // The released signature declares the worker's types for the watcher's arguments, although they are copies.
+    // `PageWallet` declares the worker's types for the watcher's arguments, although they are copies.
     watch: methods.watch as PageWallet["watch"],
     events: async function* (callOptions?: EventOptions) {
       const app = callOptions?.pollInterval === undefined ? followVisibility(visibility) : undefined;
@@ -69,7 +77,7 @@ export async function walletBehind(
       }
     },
   };
-  for (const name of Object.keys(state) as (keyof typeof state)[]) {
+  for (const name of Object.keys(properties) as (keyof typeof properties)[]) {
     Object.defineProperty(wallet, name, { enumerable: true, get: () => state[name] });
   }
   return wallet;

@@ -2,6 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../../error.ts";
 import { describeError } from "../../failures/describe-error.ts";
+import { INTERNALS } from "../../internals-key.ts";
 import { memoryStore } from "../../store/memory-store.ts";
 import { SealedStore } from "../../store/sealed-store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
@@ -28,7 +29,8 @@ beforeEach(async () => {
 const send = (idempotencyKey: string, isRetry = false) =>
   wallet.pay(invoice, { idempotencyKey, savesCall: { merges: 0, onSaved() {}, isRetry } });
 const retry = (key: string) => send(key, true);
-const findWarning = (idempotencyKey: string) => wallet.findReplacement(invoice, { idempotencyKey });
+const findWarning = (idempotencyKey: string) =>
+  wallet[INTERNALS].findReplacement(invoice, { idempotencyKey });
 
 async function failOffline(call: () => Promise<unknown>): Promise<void> {
   const outage = vi.spyOn(ledger, "networkState").mockRejectedValue(new SdkError("NodeUnavailable", "down"));
@@ -58,7 +60,7 @@ test.each([
   await failOffline(() => send("first"));
   ledger.fate = "forgotten";
   await replace();
-  await wallet.stop("second");
+  await wallet[INTERNALS].stop("second");
   await expect(retry("first")).rejects.toMatchObject(replaced);
   expect(describeError(await findWarning("first"))).toMatch(/later payment/);
   expirePayments();
@@ -70,7 +72,7 @@ test("a stopped payment that has landed is a replacement before and after a sync
   await failOffline(() => send("first"));
   ledger.fate = "forgotten";
   await send("second");
-  await wallet.stop("second");
+  await wallet[INTERNALS].stop("second");
   ledger.fate = "appended";
   await ledger.propose(ledger.proposed[0]!);
   await expect(retry("first")).rejects.toMatchObject(replaced);
@@ -102,7 +104,7 @@ test("a paid key, a new key and a key with new terms have no warning", async () 
   const larger = { ...invoice, amount: 2n * MOB };
   await wallet.pay(larger);
   expect([await findWarning("first"), await findWarning("new")]).toEqual([undefined, undefined]);
-  expect(await wallet.findReplacement(larger, { idempotencyKey: "second" })).toBeUndefined();
+  expect(await wallet[INTERNALS].findReplacement(larger, { idempotencyKey: "second" })).toBeUndefined();
 });
 
 test("a call from release 0.7 does not call the other payment later, and can be confirmed", async () => {
@@ -136,12 +138,12 @@ test("only approved cancellations are listed, and those from release 0.8 need on
   await cancel("new");
   await failOffline(() => wallet.cancel("plain"));
   await cancel("stopped");
-  await wallet.stop("stopped");
-  expect((await wallet.listCancellations()).toSorted()).toEqual(["new", "old"]);
+  await wallet[INTERNALS].stop("stopped");
+  expect((await wallet[INTERNALS].listCancellations()).toSorted()).toEqual(["new", "old"]);
 
   const scan = vi.spyOn(Journal.prototype, "list");
-  expect((await wallet.listCancellations()).toSorted()).toEqual(["new", "old"]);
+  expect((await wallet[INTERNALS].listCancellations()).toSorted()).toEqual(["new", "old"]);
   expect(scan).not.toHaveBeenCalled();
-  expect(await wallet.listCancellations(["new", "plain", "absent"])).toEqual(["new"]);
+  expect(await wallet[INTERNALS].listCancellations(["new", "plain", "absent"])).toEqual(["new"]);
   await expect(wallet.cancel("old", { resumesCall: true })).rejects.toMatchObject({ code: "FeeTooHigh" });
 });

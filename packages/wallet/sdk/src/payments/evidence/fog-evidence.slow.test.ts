@@ -1,6 +1,7 @@
 import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { txOutEquals } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { INTERNALS } from "../../internals-key.ts";
 import { memoryStore } from "../../store/memory-store.ts";
 import { legacyKey, outputTo, squatter, transactionOf } from "../../testing/forgery.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
@@ -40,7 +41,7 @@ test.each(["Fog", "a ledger"])(
     network.fund(shop.defaultSubaddress, [MOB], 1n);
     await using payer = await openOverFog();
     await (await payer.pay(invoice, key)).confirmed(QUICKLY);
-    await payer.cancelKey("order-2", { ...QUICKLY, tokenId: 1n });
+    await payer[INTERNALS].cancelKey("order-2", { ...QUICKLY, tokenId: 1n });
     const unsent = await payer.prepare(invoice, { idempotencyKey: "order-3" });
     // A copy of a lock has no spend in its block.
     network.append([...(await transactionOf(payer, unsent.id)).outputs("lock")]);
@@ -58,7 +59,9 @@ test.each(["Fog", "a ledger"])(
     const lookup = vi.spyOn(network.ledgerService.client, "findTxOuts");
     const download = vi.spyOn(LedgerReader.prototype, "contentsOf");
     onTestFinished(() => download.mockRestore());
-    const states = await Promise.all([1, 2, 3, 4].map((order) => wallet.readSyncedKey(`order-${order}`)));
+    const states = await Promise.all(
+      [1, 2, 3, 4].map((order) => wallet[INTERNALS].readSyncedKey(`order-${order}`)),
+    );
     expect(states).toEqual(["paid", "cancelled", "contested", "open"]);
     expect([lookup.mock.calls, download.mock.calls]).toEqual([[], []]);
   },
@@ -182,14 +185,16 @@ test("a restored wallet reads paid and cancelled keys without a lookup", async (
   const cancelled = createIdempotencyKey();
   await using lost = await openOverFog();
   await lost.pay(invoice, { ...key, idempotencyKey: paid });
-  await lost.cancelKey(cancelled, QUICKLY);
+  await lost[INTERNALS].cancelKey(cancelled, QUICKLY);
   await using restored = await openOverFog();
   await restored.sync();
   const lookups = [
     vi.spyOn(network.ledgerService.client, "findTxOuts"),
     vi.spyOn(LedgerReader.prototype, "contentsOf"),
   ];
-  const states = await Promise.all([paid, cancelled, "unused"].map((id) => restored.readSyncedKey(id)));
+  const states = await Promise.all(
+    [paid, cancelled, "unused"].map((id) => restored[INTERNALS].readSyncedKey(id)),
+  );
   expect(states).toEqual(["paid", "cancelled", "open"]);
   for (const lookup of lookups) expect(lookup).not.toHaveBeenCalled();
 });

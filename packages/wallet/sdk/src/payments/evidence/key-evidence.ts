@@ -111,7 +111,7 @@ export class KeyEvidence {
     return states.size > 1 ? "contested" : state;
   }
 
-  /** Implements `OpenWallet.findUnfundedLock`. */
+  /** Implements `WalletInternals.findUnfundedLock`. */
   static async findUnfundedLock(
     account: AccountKeys,
     ledger: LedgerView,

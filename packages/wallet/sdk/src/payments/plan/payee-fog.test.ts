@@ -6,6 +6,7 @@ import { FogError } from "@mobilecoin-ts/fog";
 import { ReportSource } from "@mobilecoin-ts/fog/client";
 import { MemoryReports } from "@mobilecoin-ts/fog/testing";
 import { beforeEach, describe, expect, test, vi } from "vitest";
+import { INTERNALS } from "../../internals-key.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MOB } from "../../testing/people.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
@@ -53,10 +54,10 @@ describe.each(["Fog", "a ledger"])("a payee's silent report server, over %s", (s
     const slow = wallet.pay(createPayment(), { ...polling, idempotencyKey: "slow" });
     await requested;
     await wallet.pay(plain, { ...polling, idempotencyKey: "other" });
-    expect(await wallet.cancelKey("unused", polling)).toBe("cancelled");
+    expect(await wallet[INTERNALS].cancelKey("unused", polling)).toBe("cancelled");
     response.resolve();
     await slow;
-    expect(await wallet.cancelKey("slow", polling)).toBe("paid");
+    expect(await wallet[INTERNALS].cancelKey("slow", polling)).toBe("paid");
     expect(onRequest).toHaveBeenCalledOnce();
   });
 
@@ -65,7 +66,7 @@ describe.each(["Fog", "a ledger"])("a payee's silent report server, over %s", (s
     const { requested } = delayReport();
     const slow = Promise.allSettled([wallet.pay(createPayment(), { ...polling, idempotencyKey: "slow" })]);
     await requested;
-    expect(await wallet.cancelKey("slow", polling)).toBe("cancelled");
+    expect(await wallet[INTERNALS].cancelKey("slow", polling)).toBe("cancelled");
     expect(await slow).toMatchObject([{ status: "rejected" }]);
   });
 

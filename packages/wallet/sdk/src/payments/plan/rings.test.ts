@@ -7,6 +7,7 @@ import {
 import { FogError } from "@mobilecoin-ts/fog";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { INTERNALS } from "../../internals-key.ts";
 import type { ConsensusConnection } from "../../network/consensus-connection.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { FEE, MOB, QUICKLY } from "../../testing/people.ts";
@@ -57,7 +58,7 @@ test.each<[string, (wallet: OpenWallet) => Promise<unknown>]>([
   ["an unsigned payment", (wallet) => wallet.prepareUnsigned(invoice)],
   ["a sweep", (wallet) => wallet.sweep(invoice.to)],
   ["a gift", (wallet) => wallet.gifts.create(MOB, QUICKLY)],
-  ["a cancelled key", (wallet) => wallet.cancelKey("order", QUICKLY)],
+  ["a cancelled key", (wallet) => wallet[INTERNALS].cancelKey("order", QUICKLY)],
   ["an offer", offer],
 ])(
   "a retry of %s after a restart requests the same ring, which the view key determines",

@@ -2,11 +2,11 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { txHash } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import type { UnsignedOptions } from "../../offline/offline-signing.ts";
 import { memoryStore } from "../../store/memory-store.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
-import type { UnsignedOptions } from "../../wallet/offline-methods.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
 
 const shop = AccountKey.random();

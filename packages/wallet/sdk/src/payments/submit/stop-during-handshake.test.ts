@@ -1,6 +1,7 @@
 import { createRouterTransport, type Transport } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
+import { INTERNALS } from "../../internals-key.ts";
 import { memoryStore } from "../../store/memory-store.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
@@ -24,7 +25,7 @@ test.each([
     return {
       ...real,
       async unary(method, ...call) {
-        if (method.parent.name === "AttestedApi" && isArmed) await other.stop("rent");
+        if (method.parent.name === "AttestedApi" && isArmed) await other[INTERNALS].stop("rent");
         if (method.name === "ClientTxPropose" && !isArmed) await server.restart();
         isArmed ||= method.name === "ClientTxPropose";
         return real.unary(method, ...call);

@@ -2,6 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { abortable, type Clock } from "@mobilecoin-ts/runtime";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../../error.ts";
+import { INTERNALS } from "../../internals-key.ts";
 import { memoryStore } from "../../store/memory-store.ts";
 import type { Store } from "../../store/store.ts";
 import type { MemoryLedger } from "../../testing/memory-ledger.ts";
@@ -118,7 +119,7 @@ test("sends neither a prepared payment nor one that was stopped during the delay
     await wallet.prepare(payee, { idempotencyKey: "reviewed" });
     await wallet.pay(payee, { idempotencyKey: "stopped" });
     await openTab.sync();
-    await wallet.stop("stopped");
+    await wallet[INTERNALS].stop("stopped");
   });
   const refresh = vi.spyOn(Journal.prototype, "refresh");
   advance(60_000);

@@ -7,6 +7,7 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { ExternalSubaddresses } from "@mobilecoin-ts/sdk/internal";
 import { isInvoiceIndex } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { AccountKeys } from "../../model/records/account-record.ts";
 import { findEndTime, hashInvoiceOwner } from "../../model/records/invoice-record.ts";
 import { type Connection, collect, type Read, read, stream } from "../../storage/database/program.ts";
@@ -84,7 +85,7 @@ export class AccountInvoices implements ExternalSubaddresses {
       // The service may have crashed after recreating a paid invoice, and before saving the wallet.
       const orphans = opened.wallet.snapshot.untrackedSubaddresses.map((key) => hexToBytes(key));
       for (const index of await this.find(orphans)) opened.lookAt(index);
-      opened.wallet.owned().claimByMemos();
+      opened.wallet[INTERNALS].outputs.claimByMemos();
     } else if (opened.isFirstSync) {
       // The history includes spent outputs, so retired invoices are searched once more, even beyond the limit.
       const all = await this.#list("all");

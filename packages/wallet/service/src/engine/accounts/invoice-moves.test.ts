@@ -1,7 +1,9 @@
 // These tests count polls instead of waiting for an outcome, so a wrong decision fails immediately.
+
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { memoryStore } from "@mobilecoin-ts/sdk";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { assert, expect, onTestFinished, test, vi } from "vitest";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
@@ -43,8 +45,8 @@ async function openShop(budget?: bigint) {
     const account = engine.account(accountId);
     assert(account instanceof ManagedAccount);
     const { wallet } = account.opened;
-    const moveOutputs = wallet.moveOutputs.bind(wallet);
-    const moves = vi.spyOn(wallet, "moveOutputs").mockImplementation((...request) => {
+    const moveOutputs = wallet[INTERNALS].moveOutputs.bind(wallet[INTERNALS]);
+    const moves = vi.spyOn(wallet[INTERNALS], "moveOutputs").mockImplementation((...request) => {
       network.minimumFees = new Map([[tokenId, lateFee]]);
       return moveOutputs(...request);
     });

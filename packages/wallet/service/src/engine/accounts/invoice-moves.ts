@@ -7,6 +7,7 @@
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { type Conditions, isInvoiceIndex, isMoveId, planMove } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { WalletEngine } from "../../model/engine.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
@@ -146,7 +147,7 @@ export class InvoiceMoves {
       logger.warn({ accountId: account.id, tokenId }, obstacle);
       return false;
     }
-    const payment = await wallet.moveOutputs(
+    const payment = await wallet[INTERNALS].moveOutputs(
       tokenId,
       (unused, conditions) => {
         if (this.#findObstacle(tokenId, conditions.fee, spent) !== undefined || !this.#mayMove(account))

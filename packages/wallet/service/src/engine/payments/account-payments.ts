@@ -10,6 +10,7 @@ import {
   type UnsignedPayment,
 } from "@mobilecoin-ts/sdk";
 import { cancellationIdOf, markStopped } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import {
   type Amount,
   keyImagesOf,
@@ -245,7 +246,7 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
     const options = { ...check, untilAccepted: true, ...(maxFee !== undefined && { maxFee }) };
     return this.#withSigner(cancellationIdOf(key), async () => {
       try {
-        if (isFinal) return await wallet.cancelKey(key, { ...options, tokenId, from });
+        if (isFinal) return await wallet[INTERNALS].cancelKey(key, { ...options, tokenId, from });
         await wallet.cancel(key, options);
         return undefined;
       } catch (error) {

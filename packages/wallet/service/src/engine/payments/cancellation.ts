@@ -3,8 +3,10 @@
  * copy of its transaction can exist, and otherwise sends a transaction that takes the payment's lock. A final cancellation
  * bars the key and always takes the lock, because only the ledger binds other stores and later requests.
  */
+
 import { type OpenWallet, type Payment, type PaymentOutcome, SdkError } from "@mobilecoin-ts/sdk";
 import { cancellationIdOf, isCancellationId, requireLock } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { CancelOptions, CancelResult, TransactionLog } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
 import type { EngineRecords } from "../../storage/stored-value.ts";
@@ -16,7 +18,7 @@ import type { SpendingCalls } from "./spending-calls.ts";
 import { stopLocks } from "./stopped-locks.ts";
 
 /** The state of an idempotency key in the ledger. */
-export type KeyState = Awaited<ReturnType<OpenWallet["readKey"]>>;
+export type KeyState = Awaited<ReturnType<OpenWallet[typeof INTERNALS]["readKey"]>>;
 
 export interface CancelContext {
   readonly account: PayingAccount;
@@ -65,10 +67,10 @@ export class Cancellation {
     const isKnown = isFinal || (await this.#isKnown());
     // Merges, claims and cancellations pay only the account itself, and other work depends on them.
     const isPayout = payment ? isPayoutPayment(payment) : !isInternalKey(this.#key);
-    const { isStopped, isBarred } = await this.#wallet.readStop(this.#key);
+    const { isStopped, isBarred } = await this.#wallet[INTERNALS].readStop(this.#key);
     const mustStop = isKnown && isPayout && payment?.outcome !== "paid";
     if (mustStop) {
-      await this.#wallet.stop(this.#key, { isFinal });
+      await this.#wallet[INTERNALS].stop(this.#key, { isFinal });
       calls.abort(this.#key);
       await stopLocks(records, account.opened, this.#key);
     }
@@ -80,7 +82,7 @@ export class Cancellation {
   async #isKnown(): Promise<boolean> {
     if (this.#context.calls.isRunning(this.#key) || this.#options.findRequestedToken?.() !== undefined)
       return true;
-    const { isStopped, hasSweep } = await this.#wallet.readStop(this.#key);
+    const { isStopped, hasSweep } = await this.#wallet[INTERNALS].readStop(this.#key);
     return isStopped || hasSweep || (await this.#wallet.payment(this.#key)) !== undefined;
   }
 
@@ -108,7 +110,7 @@ export class Cancellation {
     const mayBeLost = finality.mayHaveLostTransaction(account.opened, { idempotencyKey: this.#key });
     if (payment === undefined) {
       // The stop turns a sweep into a failed payment, which needs a cancellation if it is in doubt.
-      const isCharged = mayBeLost && (await this.#wallet.readStop(this.#key)).hasSweep;
+      const isCharged = mayBeLost && (await this.#wallet[INTERNALS].readStop(this.#key)).hasSweep;
       return isCharged ? this.#addQuote(result, await this.#chooseToken()) : result;
     }
     const isFree = isDiscardable(payment) && payment.attempts.length === 0 && !mayBeLost;
@@ -120,7 +122,7 @@ export class Cancellation {
 
   async #quoteFinal(): Promise<CancelResult> {
     await this.#requireSender();
-    const state = await this.#wallet.readKey(this.#key);
+    const state = await this.#wallet[INTERNALS].readKey(this.#key);
     const result = await this.#readResult(state);
     return state === "open" ? this.#addQuote(result, await this.#chooseToken()) : result;
   }
@@ -162,7 +164,9 @@ export class Cancellation {
     const payment = await this.#wallet.payment(this.#key);
     const decided = payment && findDecision(payment);
     if (decided !== undefined) return decided;
-    return (await this.#wallet.hasSyncedLock(this.#key)) ? this.#wallet.readKey(this.#key) : "open";
+    return (await this.#wallet[INTERNALS].hasSyncedLock(this.#key))
+      ? this.#wallet[INTERNALS].readKey(this.#key)
+      : "open";
   }
 
   async #readOutcome(state: KeyState, log: TransactionLog | undefined): Promise<PaymentOutcome> {

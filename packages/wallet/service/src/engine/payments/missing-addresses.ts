@@ -3,8 +3,9 @@
  * a payment or its cancellation spent such an output, the wallet sees the key's lock without a spend, and reports a
  * conflict. Clients close a withdrawal after a conflict, so the service reports an unknown outcome until more is known.
  */
+
 import { type Coverage, SdkError } from "@mobilecoin-ts/sdk";
-import { isKeyError, readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
+import { INTERNALS, isKeyError, readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
 import type { AccountRecord } from "../../model/records/account-record.ts";
 import { toUnknownOutcome } from "./error-outcome.ts";
@@ -57,7 +58,7 @@ export async function deferUncertainConflict<T>(
         ledger.verifiesBlocks && account.record.isImported && wallet.coverage.kind === "fromBlock";
       if (!isConflict || !(isPartialImport || OVER_FOG.includes(wallet.coverage.kind))) throw error;
       if ((await wallet.payment(idempotencyKey))?.outcome === "paid") throw error;
-      const blockIndex = await wallet.findUnfundedLock(idempotencyKey);
+      const blockIndex = await wallet[INTERNALS].findUnfundedLock(idempotencyKey);
       if (blockIndex !== undefined && mayLackOutputs(account, blockIndex)) {
         const unknown = new SdkError("OutcomeUnknown", PROBLEM);
         const fix = isPartialImport ? "import the account again with a lower first_block_index" : ADVICE;

@@ -1,9 +1,11 @@
 /** Tracks an account's spending calls, and gathers the facts from which the SDK decides the outcome of their errors. */
+
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { markStopped } from "@mobilecoin-ts/sdk/internal";
 import {
   decideOutcome,
+  INTERNALS,
   RunningCalls,
   readKeyRejection,
   type UnknownReason,
@@ -113,7 +115,8 @@ export class SpendingCalls {
         log ?? { idempotencyKey, restoresWhenGenerated },
       ),
       // The horizon shows only that nothing more can land, and a sync checks only the payments that have a log.
-      mayBeUnrecorded: !log && !isFirstRequest && (await opened.wallet.hasSyncedLock(idempotencyKey)),
+      mayBeUnrecorded:
+        !log && !isFirstRequest && (await opened.wallet[INTERNALS].hasSyncedLock(idempotencyKey)),
       wasReportedUnknown: hasUnknownOutcome(error),
     });
     if (decided.outcome === "unknown") return UNCERTAINTIES[decided.reason];

@@ -2,8 +2,10 @@
  * A client can submit a build that the journal lacks, for example after a restore. Only its lock shows which payment it
  * makes, and a lock does not reveal its idempotency key, so the service indexes stopped keys by their locks.
  */
+
 import { bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
 import { listLocks } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type { EngineRecords } from "../../storage/stored-value.ts";
 import type { AccountWallet } from "../wallet/account-wallet.ts";
@@ -24,7 +26,7 @@ export async function stopLocks(
   for (const { id, purpose, transactionOutputs } of wallet.openPayments) {
     if (purpose !== "adopted") continue;
     if (transactionOutputs.some(({ publicKey }) => locks.includes(bytesToHex(publicKey))))
-      await wallet.stop(id);
+      await wallet[INTERNALS].stop(id);
   }
 }
 
@@ -37,8 +39,9 @@ export async function requireNoStoppedLock(
   for (const { publicKey } of tx.prefix.outputs) {
     const stored = await records.get(RECORDS, bytesToHex(publicKey));
     const key = stored && Buffer.from(stored).toString();
-    if (key === undefined || !(await wallet.readStop(key)).isStopped) continue;
-    const hasPaid = (await wallet.hasSyncedLock(key)) && (await wallet.readKey(key)) === "paid";
+    if (key === undefined || !(await wallet[INTERNALS].readStop(key)).isStopped) continue;
+    const hasPaid =
+      (await wallet[INTERNALS].hasSyncedLock(key)) && (await wallet[INTERNALS].readKey(key)) === "paid";
     if (!hasPaid) throw stoppedByCancellation();
   }
 }

@@ -9,6 +9,7 @@ import {
   type Subaddresses,
 } from "@mobilecoin-ts/sdk";
 import type { ExternalSubaddresses } from "@mobilecoin-ts/sdk/internal";
+import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { EngineHeights, RecoveryProgress } from "../../model/engine.ts";
 import type { AccountKeys } from "../../model/records/account-record.ts";
@@ -358,7 +359,7 @@ export class AccountWallet {
     if (this.blockCount > block.index) return this.isIdle;
     const isSaveDue = (block.index + this.#savePhase) % BLOCKS_PER_SAVE === 0n;
     if (isSaveDue || !this.isIdle || this.#context.horizon.isProvisional) return false;
-    if (!this.wallet.applyBlock(block, heights) || !this.index.isCommitted) return false;
+    if (!this.wallet[INTERNALS].applyBlock(block, heights) || !this.index.isCommitted) return false;
     this.#settledCount = this.wallet.blockCount;
     return true;
   }
@@ -450,7 +451,7 @@ export class AccountWallet {
   }
 
   get #spendChecks() {
-    return this.wallet.owned().spendChecks;
+    return this.wallet[INTERNALS].outputs.spendChecks;
   }
 
   /** Starts the background scan if it has work. If it is running already, it includes that work. */

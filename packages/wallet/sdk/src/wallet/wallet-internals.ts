@@ -1,0 +1,253 @@
+import type { BlockIndex } from "@mobilecoin-ts/transaction";
+import { ChatBackend } from "../chat/chat-backend.ts";
+import { findSyncedGift, type Gift, listSyncedGifts } from "../gifts/gift.ts";
+import type { HistoryOptions } from "../history/entry.ts";
+import { readHistory } from "../history/history.ts";
+import {
+  type PossibleRepeats,
+  type RepeatQuery,
+  readPossibleRepeats,
+} from "../history/read-possible-repeats.ts";
+import type { RequestTotal } from "../history/request-total.ts";
+import { RequestTotals } from "../history/request-totals.ts";
+import type { LedgerHeights } from "../network/ledger-access.ts";
+import { findReplacement } from "../payments/calls/call-order.ts";
+import { readSavedCall, type SavedCall } from "../payments/calls/saved-calls.ts";
+import { listCancellations } from "../payments/calls/saved-cancellations.ts";
+import { type CancelKeyOptions, cancelKey, readKey } from "../payments/cancel.ts";
+import type { KeyState } from "../payments/evidence/key-evidence.ts";
+import { KeyEvidence } from "../payments/evidence/key-evidence.ts";
+import { readSyncedKey } from "../payments/evidence/synced-key.ts";
+import type { ChangedPayments } from "../payments/journal/journal-index.ts";
+import type { PaymentSummary } from "../payments/journal/state.ts";
+import { moveOutputs, type SelectMove } from "../payments/merge.ts";
+import { idempotencyKeyOf } from "../payments/model/arguments.ts";
+import { listLegacyLocks } from "../payments/model/legacy-lock.ts";
+import { deriveLockKey, listLocks } from "../payments/model/lock.ts";
+import type { WaitOptions } from "../payments/model/prepared-payment.ts";
+import { findNextStep, type NextStep } from "../payments/next-step.ts";
+import type { Payee, PayOptions } from "../payments/payee.ts";
+import type { Payment } from "../payments/payment.ts";
+import { type Conditions, computeMaxPayment, planSweep } from "../payments/plan/output-planner.ts";
+import type { MaxSpendable } from "../payments/quote.ts";
+import type { ScannedBlock } from "../scan/scanned-block.ts";
+import { type ReservedOffer, reserveSyncedOffer } from "../swaps/reserve-synced-offer.ts";
+import type { WalletCore } from "./wallet-core.ts";
+
+/**
+ * The wallet's private interface for the client package, the wallet service and our apps, which reach it as
+ * `wallet[INTERNALS]`. It can change in any release. Unlike `OpenWallet`, it trusts the types of its arguments.
+ */
+export class WalletInternals {
+  /** The part of `openChat` that needs the keys. */
+  readonly chats: ChatBackend;
+  readonly #core: WalletCore;
+  readonly #requests: RequestTotals;
+
+  constructor(core: WalletCore) {
+    const readOutputs = () => core.receivedOutputs();
+    this.chats = new ChatBackend(core.context, core.options.records, readOutputs);
+    this.#core = core;
+    this.#requests = new RequestTotals(core.context, core.earmarks.log, readOutputs);
+  }
+
+  /** Requests a token's fee and the ledger's size, without syncing. Throws the same errors as `minimumFee`. */
+  fetchConditions(tokenId: bigint): Promise<Conditions> {
+    return this.#core.pipeline.planner.readConditions(tokenId);
+  }
+
+  /** Returns the result of `maxSpendable` for the synced outputs, without using the network. */
+  async computeMaxSpendable(tokenId: bigint, conditions: Conditions): Promise<MaxSpendable> {
+    this.#core.requireVerified(tokenId);
+    const values = this.#core.pipeline.planner.available(tokenId).map(({ amount }) => amount.value);
+    return {
+      atOnce: computeMaxPayment(values, conditions),
+      afterMerging: planSweep(values, conditions).amount,
+    };
+  }
+
+  /**
+   * Merges the selected outputs into one on the change subaddress. Returns undefined if none is selected.
+   *
+   * @throws SdkError `OutputReserved` if another payment takes one of them first, and any error from `pay`.
+   */
+  moveOutputs(tokenId: bigint, select: SelectMove, options: WaitOptions = {}): Promise<Payment | undefined> {
+    return moveOutputs(this.#core.context, tokenId, select, options);
+  }
+
+  /**
+   * Stores a stop like `cancel`, but uses no network, signer or fee. Returns the payment, if the store has one.
+   * With `isFinal`, this store rejects every later request for the key. Throws the store's errors.
+   */
+  async stop(
+    id: string,
+    { isFinal = false }: { readonly isFinal?: boolean | undefined } = {},
+  ): Promise<Payment | undefined> {
+    const record = await this.#core.pipeline.stop(id, isFinal);
+    return record.state.kind === "new" ? undefined : this.#core.toPayment(record);
+  }
+
+  /**
+   * Bars an idempotency key in this store and takes its lock, even if the store has no payment for it. Returns
+   * the result of `readKey`, which is `open` only with `untilAccepted`.
+   *
+   * @throws SdkError `InvalidPayment` if the key's payment has no lock, or at block version 0. Any error from `readKey` or `pay`.
+   */
+  async cancelKey(key: string, options: CancelKeyOptions = {}): Promise<KeyState> {
+    const { context } = this.#core;
+    const id = idempotencyKeyOf(key, context.random);
+    if (options.from !== undefined) this.#core.trackSubaddresses(options.from);
+    return context.spend({ id, signal: options.signal }, () =>
+      cancelKey(context, id, options).catch((error: unknown) => this.#core.rethrow(error)),
+    );
+  }
+
+  /**
+   * Syncs, and returns what the ledger shows for an idempotency key. Over Fog, the server learns the key's locks.
+   *
+   * @throws SdkError `IdempotencyKeyContested` if the ledger does not decide it, and any error from `sync`.
+   */
+  readKey(key: string, { signal }: Pick<WaitOptions, "signal"> = {}): Promise<KeyState> {
+    return readKey(this.#core.context, key, signal);
+  }
+
+  /**
+   * Returns whether the synced blocks contain a lock of this idempotency key, as they do if any device has paid
+   * or cancelled it. The check needs neither the payment's terms nor the network.
+   */
+  async hasSyncedLock(id: string): Promise<boolean> {
+    const { account, source } = this.#core.context;
+    const legacy = listLegacyLocks(deriveLockKey(account, id, 0), source.outputs.changeSpendKeys());
+    const locks = [...listLocks(account, id), ...legacy];
+    const outputs = await source.outputs.load(locks);
+    return locks.some((lock) => outputs.has(lock));
+  }
+
+  /**
+   * Returns the last synced block in which an idempotency key has a lock that is contested because the wallet
+   * knows of no spend in that block, or undefined if there is none. Over Fog, the server learns the key's locks.
+   */
+  findUnfundedLock(id: string): Promise<BlockIndex | undefined> {
+    const { account, pipeline } = this.#core.context;
+    return KeyEvidence.findUnfundedLock(account, pipeline.ledger, id);
+  }
+
+  /** Returns the cancel request that the store has for an idempotency key, and whether a sweep has used the key. */
+  async readStop(id: string): Promise<Readonly<Record<"isStopped" | "isBarred" | "hasSweep", boolean>>> {
+    const { pipeline } = this.#core;
+    const { cancelRequest } = (await pipeline.journal.findStopped(id)) ?? {};
+    return {
+      isStopped: cancelRequest !== undefined,
+      isBarred: cancelRequest === "barred",
+      hasSweep: await pipeline.hasSweep(id),
+    };
+  }
+
+  /** Returns the latest call to `pay` that saved its arguments for this key. */
+  readSavedCall(id: string): Promise<SavedCall | undefined> {
+    return readSavedCall(this.#core.context, this.#core.options.records, id);
+  }
+
+  /** Returns an error if these arguments repeat a saved call that another payment may have replaced. */
+  async findReplacement(to: Payee | readonly Payee[], options: PayOptions): Promise<Error | undefined> {
+    const intent = this.#core.createIntent(to, options);
+    return findReplacement(this.#core.context, this.#core.options.records, intent);
+  }
+
+  /**
+   * Returns the earlier payments that a new one may repeat by accident, as of the last sync. It reads only the
+   * recent and undecided payments, and uses the network only if `history` does.
+   */
+  findPossibleRepeats(
+    query: RepeatQuery,
+    options: Pick<HistoryOptions, "signal"> = {},
+  ): Promise<PossibleRepeats> {
+    const sources = {
+      journal: this.#core.pipeline.journal,
+      syncedBlock: this.#core.options.source.outputs.blockCount - 1n,
+      toPayment: (record: PaymentSummary) => this.#core.toPayment(record),
+      hasSyncedLock: (id: string) => this.hasSyncedLock(id),
+      readHistory: (page: HistoryOptions) => readHistory(this.#core.context, this.#core.earmarks.log, page),
+    };
+    return readPossibleRepeats(sources, query, options.signal);
+  }
+
+  /** Returns the keys whose cancellations a hook may resume, optionally only among `candidates`. */
+  listCancellations(candidates?: readonly string[]): Promise<readonly string[]> {
+    return listCancellations(this.#core.pipeline.journal, this.#core.options.records, candidates);
+  }
+
+  /** Returns the step that a payment needs from a hook or its user, if any. */
+  findNextStep(id: string): Promise<NextStep | undefined> {
+    return findNextStep(this.#core.context, this.#core.options.records, id);
+  }
+
+  /** Returns a key's state in the account's synced outputs, without using the network. */
+  readSyncedKey(key: string): Promise<KeyState | "contested"> {
+    return readSyncedKey(this.#core.context.account, this.#core.pipeline.ledger, key);
+  }
+
+  /** Returns the keys that any process has changed since an earlier result's position, apart from open payments. */
+  listChangedPayments(position?: number): Promise<ChangedPayments> {
+    return this.#core.pipeline.journal.listChanged(position);
+  }
+
+  /** Returns how often an idempotency key has been discarded or stopped. See `RepeatOptions`. */
+  countDiscards(id: string): Promise<number> {
+    return this.#core.pipeline.journal.countDiscards(id);
+  }
+
+  /** The payments that the wallet has stopped sending, but that may still land. */
+  get abandonedPayments(): readonly Payment[] {
+    return [...this.#core.pipeline.journal.open.values()]
+      .filter(({ state }) => state.kind === "abandoned")
+      .map((record) => this.#core.toPayment(record));
+  }
+
+  /** Whether syncing waits for scanned blocks to be read again, which can take long. */
+  get isRereading(): boolean {
+    return (this.#core.options.source.rereadCount ?? 0) > 0;
+  }
+
+  /** The synced outputs, for code that is kept out of the browser bundle. */
+  get outputs(): WalletCore["options"]["source"]["outputs"] {
+    return this.#core.options.source.outputs;
+  }
+
+  /**
+   * Applies the next block synchronously, so that many wallets can share one read of it. Returns false if the
+   * caller must call `catchUp` to finish the work, for example because a payment is open. Only `catchUp` saves the state.
+   *
+   * @param block A block of the ledger that the wallet was opened with.
+   * @param heights That ledger's size, which must include the block.
+   */
+  applyBlock(block: ScannedBlock, heights: LedgerHeights): boolean {
+    const { pipeline, sync } = this.#core;
+    return pipeline.journal.open.size === 0 && sync.applyBlock(block, heights);
+  }
+
+  /**
+   * Returns the total that the account has paid to a request as of the last sync, or undefined if `request` is
+   * not the code or URI of a request with an id. Throws the same errors as `history`.
+   *
+   * @param exceptKey The idempotency key of a payment that does not count as pending.
+   */
+  readRequestTotal(request: string, exceptKey?: string): Promise<RequestTotal | undefined> {
+    return this.#requests.read(request, exceptKey);
+  }
+
+  /** Returns the result of `gifts.list` as of the last sync, without using the network. */
+  listSyncedGifts(): Promise<readonly Gift[]> {
+    return listSyncedGifts(this.#core.context);
+  }
+
+  /** Returns the gift whose output has this public key, if the wallet has synced it. It uses no network. */
+  findSyncedGift(publicKey: Uint8Array): Promise<Gift | undefined> {
+    return findSyncedGift(this.#core.context, publicKey);
+  }
+
+  /** Works like `swaps.reserve`, without using the network. See `reserveSyncedOffer`. */
+  reserveSyncedOffer(bytes: Uint8Array): Promise<ReservedOffer> {
+    return reserveSyncedOffer(this.#core.options.source.outputs, this.#core.earmarks, bytes);
+  }
+}
