@@ -6,6 +6,7 @@ import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
+import { Journal } from "./journal/journal.ts";
 import { Pipeline } from "./pipeline.ts";
 
 const offline = new SdkError("NodeUnavailable", "down", { retryable: true });
@@ -155,9 +156,20 @@ test("a pending cancellation without a stored stop, as in release 0.5, stops its
     await wallet.pay(invoice, key);
     expect((await wallet.cancel("order-1", { untilAccepted: true })).status.state).toBe("underWay");
   }
+  using stop = vi.spyOn(Pipeline.prototype, "stop");
+  {
+    // Another process ends the cancellation while this one opens.
+    using _ended = vi.spyOn(Journal.prototype, "find").mockResolvedValueOnce(undefined);
+    await (await walletOf(shop, ledger, store)).close();
+    expect(stop).not.toHaveBeenCalled();
+  }
   const [tx] = ledger.proposed.splice(0);
   await using wallet = await walletOf(shop, ledger, store);
   await expect(wallet.pay(invoice, key)).rejects.toMatchObject(stopped);
   await waitUntil(() => ledger.proposed.length);
   expect(ledger.proposed).not.toContainEqual(tx);
+
+  // A second stop would end the approval of a saved cancellation.
+  await (await walletOf(shop, ledger, store)).close();
+  expect(stop).toHaveBeenCalledOnce();
 });

@@ -2,10 +2,17 @@ import { AccountKey, publicAddressCodec } from "@mobilecoin-ts/account";
 import { txCodec } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
+import { createUnsignedAttempt } from "../../testing/attempts.ts";
 import { ledgerOfStrangers, MOB, readSigned, walletOf } from "../../testing/people.ts";
 import type { PreparedPayment } from "../model/prepared-payment.ts";
 import { UNKNOWN_TERMS } from "../model/terms.ts";
 import { decodeHeader, decodeRecord, encodeRecord } from "./record-codec.ts";
+import {
+  encodeTransaction,
+  type StoredTransaction,
+  transactionFields,
+  unsignedCodec,
+} from "./record-fields.ts";
 import { newRecord, transition } from "./state.ts";
 
 const account = AccountKey.random();
@@ -21,6 +28,7 @@ interface Version1 {
   readonly refusal: string | undefined;
   readonly paidIn: bigint | undefined;
   readonly voidReason: string;
+  readonly unsigned?: StoredTransaction["unsigned"];
 }
 
 /** The record as release 0.2 wrote it. */
@@ -51,6 +59,7 @@ const version1 = message<Version1>("PaymentRecord", {
   refusal: f.string(6, { optional: true }),
   paidIn: f.uint64(7, { optional: true }),
   voidReason: f.string(8),
+  unsigned: f.message(10, unsignedCodec, { optional: true }),
 });
 
 async function stored(fields: Partial<Version1>): Promise<Uint8Array> {
@@ -77,6 +86,29 @@ test.each<[Partial<Version1>, object, boolean]>([
   const attempts = embedded.map(({ built: _, ...attempt }) => attempt);
   expect(decodeRecord(account, encodeRecord(record))).toEqual({
     summary: { ...record, attempts, allAttempts: attempts },
+  });
+});
+
+const readVersion1 = async (fields: Partial<Version1>) => decodeRecord(account, await stored(fields)).summary;
+
+test("a version 1 record with an unsigned transaction waits for its signer", async () => {
+  const encoded = encodeTransaction(createUnsignedAttempt("a").built);
+  const { unsigned } = message<StoredTransaction>("Transaction", transactionFields).decode(encoded);
+  expect(await readVersion1({ attempts: [], unsigned })).toMatchObject({
+    state: { kind: "unsigned" },
+    attempts: [{ isSigned: false }],
+    generation: 0,
+  });
+});
+
+test("a paid version 1 record has its transaction's outputs, or else those that its key derives", async () => {
+  const { state, attempts } = await readVersion1({ paidIn: 7n });
+  expect(state).toMatchObject({ outputs: attempts[0]!.outputs });
+  const elsewhere = { paidIn: 7n, attempts: [] };
+  expect((await readVersion1(elsewhere)).state).toMatchObject({ outputs: [{ amount: { value: 1n } }] });
+  expect(await readVersion1({ ...elsewhere, terms: { ...terms, purpose: "adopted" } })).toMatchObject({
+    state: { outputs: [] },
+    generation: undefined,
   });
 });
 
