@@ -74,7 +74,6 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["payments/"],
     ["gifts/", "swaps/", "offline/", "failures/"],
     ["history/"],
-    ["messages/"],
     ["chat/"],
     ["migrations/"],
     ["wallet/"],

@@ -143,7 +143,7 @@ describe.each([
     await payment.confirmed();
     const { text } = (await payment.receipts())[0]!;
     const from = payer.address;
-    for (const options of [{ from }, { from: String(from) }, undefined])
+    for (const options of [{ from }, { from: String(from), other: undefined }, undefined])
       expect(await wallet.verifyReceipt(text, options)).toMatchObject({ state: "received", value: MOB });
     expect(await wallet.verifyReceipt(text, { from: shop })).toEqual({ state: "invalid", why: "sender" });
 
