@@ -1,9 +1,12 @@
 import { AccountKey, CHANGE_SUBADDRESS, encodePrintable } from "@mobilecoin-ts/account";
+import { systemRandom } from "@mobilecoin-ts/curve";
 import { receiptCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { viewKeyOf } from "../signing/account-keys.ts";
+import { localSigner } from "../signing/transaction-signer.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
 import type { PayOptions } from "./payee.ts";
 import { isPaidBy } from "./sender.ts";
@@ -116,6 +119,20 @@ describe("while an event loop keeps the wallet current", () => {
     const [states, blocks] = [vi.spyOn(ledger, "networkState"), vi.spyOn(ledger, "blocks")];
     expect(await verify(text)).toMatchObject({ state: "received" });
     expect([states.mock.calls, blocks.mock.calls]).toEqual([[], []]);
+  });
+
+  test("a signer's failure causes neither an error nor a request", async () => {
+    const { text } = await pay();
+    const signer = {
+      ...localSigner(bob, systemRandom),
+      keyImages: () => Promise.reject(new Error("unplugged")),
+    };
+    payee = await openWallet({ account: bob.viewAccountKey(), network: ledger, signer });
+    await startLoop();
+    await expect(payee.balance()).rejects.toMatchObject({ code: "SignerUnavailable" });
+    const states = vi.spyOn(ledger, "networkState");
+    expect(await payee.verifyReceipt(text)).toMatchObject({ state: "received" });
+    expect(states).not.toHaveBeenCalled();
   });
 
   test("a failed sync is repeated, and its error is reported", async () => {

@@ -83,6 +83,8 @@ test("a payment request is paid through its code, and matched by its id", async 
   const paid = (await payee.sync()).paidRequests();
   expect(paid.get(request.id)).toMatchObject([{ amount: MOB, tokenId: 0n, subaddressIndex: 7n }]);
   expect(paid.get(id)).toBeUndefined();
+  // Change on an ordinary subaddress also has the request's id in its memo.
+  await (await payer.pay({ to: request.uri }, { changeTo: 1n })).confirmed(QUICKLY);
   expect((await payer.sync()).paidRequests().size).toBe(0);
   expect((await payer.history()).entries[0]).toMatchObject({
     kind: "sent",
