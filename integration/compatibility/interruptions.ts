@@ -21,7 +21,7 @@ export async function copyStore(source: Store): Promise<Store> {
 }
 
 /** Returns a process whose stores reject every write after the first `writes`. */
-export function startProcess(writes = Number.POSITIVE_INFINITY): Process & { readonly isKilled: boolean } {
+function startProcess(writes = Number.POSITIVE_INFINITY): Process & { readonly isKilled: boolean } {
   const killed = Promise.withResolvers<never>();
   // The process can be killed while nothing waits for it.
   killed.promise.catch(() => {});

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import * as schemas from "@mobilecoin-ts/explorer-api/schemas";
 import { describe, expect, test } from "vitest";
 import { openApiDocument } from "../../packages/node/explorer-api/src/http/openapi.ts";
 import { findOpenApiBreaks } from "../../scripts/release/openapi-comparison.ts";
@@ -32,14 +31,5 @@ describe("the explorer API of the previous release", () => {
 
   test("the OpenAPI document keeps its component names, patterns and limits", () => {
     expect(contractOf(JSON.stringify(openApiDocument()))).toMatchObject(released);
-  });
-
-  test("an exported JSON Schema includes the components that it refers to", () => {
-    const { json, parts } = contractOf(JSON.stringify(schemas.tokenSchema));
-    const { Token, ActiveMinting, ActiveMintConfig, SignerSet } = released.components.schemas;
-    expect(json).toEqual({ $ref: "#/components/schemas/Token" });
-    expect(parts).toMatchObject({ Token, ActiveMinting, ActiveMintConfig, SignerSet });
-    const referenced = JSON.stringify(parts).match(/(?<=#\/components\/schemas\/)\w+/g);
-    expect(new Set(Object.keys(parts))).toEqual(new Set(["Token", ...(referenced ?? [])]));
   });
 });

@@ -1,6 +1,6 @@
-export { decodeText, type TextOptions } from "./decode-text.ts";
+export { decodeText } from "./decode-text.ts";
 export { at, type Document, refuseValue, UNREADABLE } from "./document.ts";
-export { DocumentError, type DocumentErrorCode, type DocumentPlace } from "./error.ts";
+export { DocumentError, type DocumentErrorCode } from "./error.ts";
 export { formatToml } from "./format-toml.ts";
 export { formatJson } from "./json/format-json.ts";
 export { type ParseOptions, parseJson } from "./json/parse-json.ts";

@@ -15,13 +15,10 @@ export { PackedLruMap } from "./packed-lru-map.ts";
 export { reasonOf } from "./reason-of.ts";
 export { type ResourceExhaustion, resourceExhaustionOf } from "./resource-exhaustion.ts";
 export {
-  type Delays,
   fibonacciDelays,
   fixedDelays,
-  jitter,
   linearDelays,
   PEER_RETRY_POLICY,
-  type RetryOptions,
   type RetryPolicy,
   retry,
 } from "./retry.ts";
@@ -29,4 +26,4 @@ export { retryAfterOf } from "./retry-after.ts";
 export { type Sleep, sleep } from "./sleep.ts";
 export { streamChunks } from "./stream-chunks.ts";
 export { TaskQueue } from "./task-queue.ts";
-export { type TimeLimit, withTimeLimit } from "./time-limit.ts";
+export { withTimeLimit } from "./time-limit.ts";

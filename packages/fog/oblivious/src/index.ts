@@ -1,5 +1,4 @@
-export { ObliviousError, type ObliviousErrorCode } from "./error.ts";
-export type { OutsideStorage } from "./external-nodes.ts";
+export { ObliviousError } from "./error.ts";
 export { listMapMemories } from "./map-memories.ts";
 export {
   LOOK_UP_CODES,

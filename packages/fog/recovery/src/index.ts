@@ -1,16 +1,11 @@
 export type { BlockRange } from "./block-ranges.ts";
-export { RecoveryError, type RecoveryErrorCode } from "./error.ts";
-export type { AddedBlock, BlockFacts, BlockRecords, IngestedBlock } from "./ingested-blocks.ts";
-export type {
-  IngressKeyFilter,
-  IngressKeyRecord,
-  IngressKeyStatus,
-  SavedIngressKey,
-} from "./ingress-keys.ts";
+export { RecoveryError } from "./error.ts";
+export type { AddedBlock, BlockFacts, IngestedBlock } from "./ingested-blocks.ts";
+export type { IngressKeyRecord, IngressKeyStatus, SavedIngressKey } from "./ingress-keys.ts";
 export type { IngestableRange, NewInvocation } from "./invocations.ts";
 export type { PostgresOptions } from "./postgres.ts";
 export { type DurableReader, RecoveryDatabase } from "./recovery-database.ts";
 export { findAwaitedStandbys, findReplicationRisks, readReplication } from "./replication.ts";
-export type { NewReport, StoredReport } from "./reports.ts";
+export type { StoredReport } from "./reports.ts";
 export type { ScanPosition } from "./scan-position.ts";
-export { NO_EVENTS, type UserEvent, type UserEvents } from "./user-events.ts";
+export { NO_EVENTS, type UserEvent } from "./user-events.ts";

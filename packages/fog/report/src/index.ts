@@ -1,4 +1,3 @@
 export { referenceRejection } from "./reference-rejection.ts";
-export type { ReportServiceOptions } from "./report-service.ts";
-export { parseReportSigner, SigningFilesError, type SigningFilesErrorCode } from "./signing-files.ts";
+export { parseReportSigner, SigningFilesError } from "./signing-files.ts";
 export { type ReportServerOptions, startReportServer } from "./start-report-server.ts";

@@ -1,7 +1,7 @@
 export type { BlockRange } from "@mobilecoin-ts/fog";
-export { ShardError, type ShardErrorCode } from "./error.ts";
+export { ShardError } from "./error.ts";
 export { shardAdder } from "./server/add-shard.ts";
-export { type ClientQueries, type SingleStoreOptions, singleStore } from "./server/client-queries.ts";
+export { type ClientQueries, singleStore } from "./server/client-queries.ts";
 export { type Shard, shardAt } from "./server/shard.ts";
 export { ShardRouter, type ShardRouterOptions } from "./server/shard-router.ts";
 export {
@@ -17,7 +17,6 @@ export {
 export { parseShardBlocks } from "./server/sharding-strategy.ts";
 export {
   answerOf,
-  type ShardEnclave,
   type StoreAnswer,
   type StoreConnection,
   type StoreReply,

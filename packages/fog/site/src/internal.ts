@@ -17,5 +17,4 @@ export { LoadingMark } from "./parts/loading-mark.ts";
 export { mergeMetrics } from "./parts/merge-metrics.ts";
 export { inChildProcess, servePart } from "./parts/part-process.ts";
 export { type Part, type StartPart, SupervisedPart } from "./parts/supervised-part.ts";
-export { fetchHostMetrics } from "./ports/private-port.ts";
 export { startPublicPort } from "./ports/public-port.ts";

@@ -1,16 +1,11 @@
-export {
-  type ExportArchiveOptions,
-  exportArchive,
-  nextBlockToExport,
-  readArchiveFiles,
-} from "./archive-directory.ts";
+export { exportArchive, readArchiveFiles } from "./archive-directory.ts";
 export { nextBlockOnDisk, openArchiveFileOnDisk } from "./archive-disk.ts";
 export { convertLedgerToReference } from "./convert-to-reference.ts";
 export { type ConversionOptions, createDatabase } from "./create-database.ts";
 export { explainFailedWrite } from "./disk-space.ts";
 export { type Environment, hasEnvironment, openEnvironment } from "./environment.ts";
 export { LEDGER_FORMAT_VERSION } from "./format-version.ts";
-export { type ImportArchiveOptions, importArchive, openArchives } from "./import-archive.ts";
+export { importArchive, openArchives } from "./import-archive.ts";
 export {
   type AppendListener,
   LedgerStore,
@@ -20,7 +15,7 @@ export { mergedArchiveOf, mergedArchiveParts } from "./merged-archive.ts";
 export { OldDataFile } from "./old-data-file.ts";
 export { copyOriginLedger } from "./origin-ledger.ts";
 export type { ActiveMintConfig, ActiveMintConfigs } from "./stored-records.ts";
-export { SpilledHistory, type SpilledHistoryOptions } from "./verify/spilled-history.ts";
+export { SpilledHistory } from "./verify/spilled-history.ts";
 export { blocksOf, verifyLedger } from "./verify/verify-ledger.ts";
-export { type VerifyFolderOptions, verifyLedgerFolder } from "./verify/verify-ledger-directory.ts";
+export { verifyLedgerFolder } from "./verify/verify-ledger-directory.ts";
 export { isLedgerInUse } from "./writer-lock.ts";

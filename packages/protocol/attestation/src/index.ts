@@ -29,11 +29,7 @@ export {
   ownIdentity,
   SESSION_LIMITS,
 } from "./session/attested-endpoint.ts";
-export {
-  completeDcapEvidence,
-  decodeResponderPayload,
-  encodeResponderPayload,
-} from "./session/evidence-payload.ts";
+export { completeDcapEvidence, encodeResponderPayload } from "./session/evidence-payload.ts";
 export {
   type EvidenceVerifier,
   type EvidenceVerifierOptions,
@@ -52,7 +48,6 @@ export type { QuotingPlatform } from "./session/quoting-platform.ts";
 export { distinguishedName, newSerial } from "./simulation/certificates.ts";
 export {
   createDevelopmentRoot,
-  DEVELOPMENT_NAME_PREFIX,
   DevelopmentAuthority,
   type DevelopmentAuthoritySecrets,
 } from "./simulation/development-authority.ts";
@@ -78,7 +73,6 @@ export {
   type Advisories,
   allowedAdvisories,
   areAdvisoriesAllowed,
-  describeAdvisories,
   TCB_STATUSES,
   type TcbStatus,
 } from "./verify/advisories.ts";
@@ -86,7 +80,7 @@ export { type Certificate, parseCertificate } from "./verify/certificate.ts";
 export { type ChainOptions, type VerifiedChain, verifyChain } from "./verify/chain.ts";
 export { parseRevocationList, type RevocationList } from "./verify/crl.ts";
 export { type DcapVerificationOptions, verifyDcapEvidence, verifyDcapQuote } from "./verify/dcap.ts";
-export { type DerElement, type DerReader, readDerSequence } from "./verify/der.ts";
+export { readDerSequence } from "./verify/der.ts";
 export {
   type EpidQuote,
   type IasQuoteStatus,

@@ -1,4 +1,4 @@
-export { type JsonRpcOptions, startJsonRpc } from "./api/json-rpc/start-json-rpc.ts";
+export { startJsonRpc } from "./api/json-rpc/start-json-rpc.ts";
 export { EngineLock, type EngineLockOptions } from "./api/mobilecoind/engine-lock.ts";
 export { type MobilecoindJsonOptions, startMobilecoindJson } from "./api/mobilecoind/json/gateway.ts";
 export { Mobilecoind, type MobilecoindOptions } from "./api/mobilecoind/mobilecoind.ts";
@@ -24,12 +24,8 @@ export { checkMigration, takeOver } from "./operations/migration/migrate.ts";
 export { readMobilecoind } from "./operations/migration/mobilecoind/read-mobilecoind.ts";
 export type { ForeignAccount, ForeignMonitor, ForeignWallet } from "./operations/migration/source-wallet.ts";
 export type { DatabaseOptions } from "./operations/startup/claim-database.ts";
-export { type Guarded, type GuardedOptions, openGuarded } from "./operations/startup/open-guarded.ts";
-export {
-  type MobilecoindService,
-  type MobilecoindServiceOptions,
-  startMobilecoindService,
-} from "./operations/startup/start-mobilecoind-service.ts";
+export { type GuardedOptions, openGuarded } from "./operations/startup/open-guarded.ts";
+export { startMobilecoindService } from "./operations/startup/start-mobilecoind-service.ts";
 export {
   startWalletService,
   type WalletService,

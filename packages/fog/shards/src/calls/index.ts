@@ -1,7 +1,6 @@
 export {
   type AddressedQuery,
   type OpenedQuery,
-  type RepeatedQuery,
   type RouterMessages,
   type ShardReplies,
   type ShardReply,

@@ -1,2 +1,2 @@
-export { ShardError, type ShardErrorCode } from "../error.ts";
+export { ShardError } from "../error.ts";
 export { type ShardedService, type ShardPart, ShardProgram } from "./shard-program.ts";

@@ -6,7 +6,7 @@ import type { ConsensusNodeOptions } from "./node-options.ts";
 import { usefulValidationThreads } from "./validation-threads.ts";
 
 /** The runtime for a validator's enclave and the source of its attestation evidence. */
-export type ValidatorEnclave = EnclaveSite;
+type ValidatorEnclave = EnclaveSite;
 
 export interface ValidatorOptions
   extends Omit<ConsensusNodeOptions, "enclave" | "quoting" | "network" | "txSourceUrls"> {

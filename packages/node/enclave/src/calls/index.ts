@@ -1,5 +1,4 @@
-export type { AcceptedHandshake } from "@mobilecoin-ts/attestation";
-export { bytesCodec, type Nothing, nothingCodec } from "./bytes-codec.ts";
+export { bytesCodec, nothingCodec } from "./bytes-codec.ts";
 export {
   CLIENT_MESSAGE,
   clientSessionCalls,
@@ -7,14 +6,4 @@ export {
   peerSessionCalls,
   routerSessionCalls,
 } from "./session-calls.ts";
-export {
-  acceptedHandshakeCodec,
-  type Channel,
-  channelCodec,
-  type NewReport,
-  newReportCodec,
-  type PeerAddress,
-  type PeerResponse,
-  peerAddressCodec,
-  peerResponseCodec,
-} from "./session-messages.ts";
+export { type Channel, channelCodec, peerAddressCodec } from "./session-messages.ts";

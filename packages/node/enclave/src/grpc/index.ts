@@ -1,3 +1,3 @@
 export { attestPeer } from "./attest-peer.ts";
 export { attestationRefusal } from "./attestation-status.ts";
-export { type AttestedServiceOptions, addAttestedService, attestedAuth } from "./attested-service.ts";
+export { addAttestedService, attestedAuth } from "./attested-service.ts";

@@ -34,7 +34,7 @@ export interface QuotingProvider {
 }
 
 /** The calls through which an enclave obtains its evidence. */
-export interface ReportingEnclave {
+interface ReportingEnclave {
   newReport(input: Readonly<Record<never, never>>): Promise<{
     readonly report: Uint8Array;
     readonly contents: EnclaveReportDataContents;

@@ -28,7 +28,7 @@ export const HOST_CHANNEL_FD = 3;
 export const HOST_PORT_VARIABLE = "MC_ENCLAVE_HOST_PORT";
 
 /** Creates the program's call handlers after the enclave's environment is known. */
-export type EnclaveSetup<Declaration> = (
+type EnclaveSetup<Declaration> = (
   environment: EnclaveEnvironment,
 ) => EnclaveHandlers<Declaration> | Promise<EnclaveHandlers<Declaration>>;
 

@@ -1,17 +1,20 @@
 import { VERSION } from "@mobilecoin-ts/service";
 import { z } from "zod";
-import { COMPONENTS, errorSchema, type JsonSchema, jsonSchemaOf } from "./json-schemas.ts";
+import { type JsonSchema, listComponents, referToComponent } from "./json-schemas.ts";
 import { EVENT_PARAMETERS, EVENTS_PATH } from "./live-blocks.ts";
 import type { Parameters } from "./parameters.ts";
+import * as responses from "./response-schemas.ts";
 import { ROUTES, type Route } from "./routes.ts";
 
 /** The path prefix of all routes. */
 export const API_ROOT = "/api/v1";
 
+const COMPONENTS = listComponents();
+
 const ERRORS = {
   default: {
     description: "An error",
-    content: { "application/json": { schema: errorSchema.json } },
+    content: { "application/json": { schema: referToComponent(responses.error) } },
   },
 };
 
@@ -38,7 +41,7 @@ function operationOf({ path, summary, parameters, schema }: Route): JsonSchema {
   const content =
     schema === undefined
       ? { "application/x-protobuf": { schema: { type: "string", format: "binary" } } }
-      : { "application/json": { schema: jsonSchemaOf(schema).json } };
+      : { "application/json": { schema: referToComponent(schema) } };
   return {
     summary,
     parameters: parametersOf(parameters, path),

@@ -25,7 +25,7 @@ const MAX_DEFERRED_IDLE_MS = 600_000;
 export const SYNC_TASK = "syncing the ledger";
 
 /** The default number of blocks for `LedgerSync.attempt`. */
-export const DEFAULT_SYNC_LIMIT = 10_000;
+const DEFAULT_SYNC_LIMIT = 10_000;
 
 export interface LedgerSyncOptions {
   readonly store: LedgerStore;

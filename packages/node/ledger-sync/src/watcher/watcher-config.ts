@@ -25,7 +25,7 @@ import { LedgerSyncError } from "../error.ts";
 import { type EvidenceJudge, evidenceJudge } from "./evidence-verifier.ts";
 
 /** A watched node. */
-export interface WatchedSource {
+interface WatchedSource {
   /** The archive that the node publishes to. */
   readonly txSourceUrl: string;
   /** The URL from which the node's attestation evidence is fetched. */

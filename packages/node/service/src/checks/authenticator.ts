@@ -14,7 +14,7 @@ export type AuthenticationFailure =
   | "InvalidAuthorizationToken"
   | "ExpiredAuthorizationToken";
 
-export type AuthenticationResult =
+type AuthenticationResult =
   | { readonly ok: true; readonly username: string | undefined }
   | { readonly ok: false; readonly failure: AuthenticationFailure };
 

@@ -2,7 +2,6 @@ export { RESPONSE_ALREADY_SENT as RESPONSE_SENT } from "@hono/node-server/utils/
 export {
   type HttpApp,
   type HttpContext,
-  type HttpEnv,
   httpApp,
   listenerRoute,
   type NodeHandler,
@@ -13,13 +12,12 @@ export {
   sendJson,
   sendText,
 } from "./app.ts";
-export { errorLocation, HttpError, type HttpErrorCode } from "./http-error.ts";
+export { errorLocation, HttpError } from "./http-error.ts";
 export { readBytes, readText, requireJsonType } from "./read-body.ts";
-export { type JsonLimits, parseJsonDocument, plainJson, readJson } from "./read-json.ts";
+export { parseJsonDocument, plainJson, readJson } from "./read-json.ts";
 export {
   normalizeOrigin,
   type RequestHead,
-  type RequestPolicy,
   type RequestPolicyOptions,
   requestPolicy,
 } from "./request-policy.ts";

@@ -23,9 +23,9 @@ import { type TlsFiles, TlsFileWatcher } from "./tls-files.ts";
 
 /** The default request size limit of the reference's gRPC library (04 section 2.8). */
 export const DEFAULT_MAX_REQUEST_BYTES = 4 * 1024 * 1024;
-export const DEFAULT_MAX_CONNECTIONS = 10_000;
-export const DEFAULT_MAX_STREAMS_PER_CONNECTION = 256;
-export const DEFAULT_MAX_CALLS = 8192;
+const DEFAULT_MAX_CONNECTIONS = 10_000;
+const DEFAULT_MAX_STREAMS_PER_CONNECTION = 256;
+const DEFAULT_MAX_CALLS = 8192;
 /** The default limit on the total size of pending requests across all connections to a listener, in bytes. */
 const DEFAULT_MAX_REQUEST_MEMORY = 256 * 1024 * 1024;
 /** The default limit on the total header size of one request, in bytes. */

@@ -1,2 +1,2 @@
 export { numberedBlock } from "./numbered-block.ts";
-export { rebuilt, type SampleChainOptions, sampleChain } from "./sample-chain.ts";
+export { rebuilt, sampleChain } from "./sample-chain.ts";

@@ -69,11 +69,7 @@ export async function findSyncedGift(
 }
 
 /** Returns the gift that an output funds. Throws the store's errors. */
-export async function readGift(
-  account: AccountKeys,
-  outputs: OwnedOutputs,
-  output: WalletTxOut,
-): Promise<Gift> {
+async function readGift(account: AccountKeys, outputs: OwnedOutputs, output: WalletTxOut): Promise<Gift> {
   return new Gift(account, output, await readNote(outputs, output), await readGiftState(outputs, output));
 }
 
