@@ -1,6 +1,7 @@
 export {
   type AddressedQuery,
   type OpenedQuery,
+  type RepeatedQuery,
   type RouterMessages,
   type ShardReplies,
   type ShardReply,

@@ -6,4 +6,11 @@ export {
   peerSessionCalls,
   routerSessionCalls,
 } from "./session-calls.ts";
-export { type Channel, channelCodec, peerAddressCodec } from "./session-messages.ts";
+export {
+  type Channel,
+  channelCodec,
+  type NewReport,
+  type PeerAddress,
+  type PeerResponse,
+  peerAddressCodec,
+} from "./session-messages.ts";
