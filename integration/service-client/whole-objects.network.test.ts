@@ -24,24 +24,6 @@ async function fetchWithNewFields(url: URL, init: RequestInit): Promise<Response
   });
 }
 
-/** Returns the responses of release 0.6, whose cancellations accept no unknown name and only one identifier. */
-async function fetchFromRelease6(url: URL, init: RequestInit): Promise<Response> {
-  const { method, params } = JSON.parse(String(init.body));
-  if (method === "version") return Response.json({ result: { string: "0.6.0" } });
-  const own = /^(account_id|idempotency_key|transaction_log_id|final|dry_run|max_fee_value)$/;
-  const isValid =
-    Object.keys(params).every((name) => own.test(name)) &&
-    !(params.transaction_log_id && params.idempotency_key);
-  // The current service rejects a cancellation without an identifier with the same code.
-  const rejected = JSON.stringify({
-    jsonrpc: "2.0",
-    id: "1",
-    method,
-    params: { account_id: params.account_id },
-  });
-  return fetch(url, method !== "cancel_transaction" || isValid ? init : { ...init, body: rejected });
-}
-
 /** The columns of an exchange's own table that cannot restrict a cancellation or a lookup. */
 const COLUMNS = Object.fromEntries(
   `currency fee asset token network_fee withdrawal_fee to value account account_no expires_at retry_after max_attempts
@@ -150,7 +132,8 @@ describe("the typed client", () => {
     },
   );
 
-  async function expectCancelsByRow({ withdrawals }: ServiceClient) {
+  test("cancels and finds a withdrawal by a database row, but rejects a restriction in it", async () => {
+    const { withdrawals } = service;
     const request = createRequest();
     const { account_id, idempotency_key, amount, recipient_public_address: address } = request;
     const log = await withdrawals.create(request);
@@ -172,10 +155,7 @@ describe("the typed client", () => {
     await expect(
       withdrawals.cancel({ ...createRequest(), transaction_log_id: log.id }),
     ).rejects.toMatchObject({ code: "InvalidParams" });
-  }
-
-  test("cancels and finds a withdrawal by a database row, but rejects a restriction in it", () =>
-    expectCancelsByRow(service));
+  });
 
   test("pays a row with bookkeeping columns, but not one that could restrict the payment", async () => {
     const request = createRequest();
@@ -193,11 +173,6 @@ describe("the typed client", () => {
     };
     expect(await service.withdrawals.create({ ...request, ...columns })).toHaveProperty("id");
   });
-
-  test("cancels by a database row on a 0.6 service", () =>
-    expectCancelsByRow(
-      createServiceClient({ url: shop.served.url, apiKey: API_KEY, fetch: fetchFromRelease6 }),
-    ));
 
   test("settles a database row", async () => {
     const { settle } = service.withdrawals;

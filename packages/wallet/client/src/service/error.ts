@@ -1,5 +1,4 @@
 import { CodedError, type CodedErrorOptions } from "@mobilecoin-ts/runtime";
-import { readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
 
 /**
  * A failed call to the wallet service, or a rejected webhook message. `code` is the service's error code, such as
@@ -14,8 +13,6 @@ export class ServiceClientError extends CodedError<string> {
 
   /** Whether a withdrawal may be paid without a new request. No error permits a refund: use `withdrawals.settle`. */
   get outcome(): "unknown" | "unpaid" {
-    // Earlier releases of the service report a reused key as unpaid, even if it has paid.
-    if (readKeyRejection(this) === "otherTerms") return "unknown";
     return this.data.outcome === "unpaid" ? "unpaid" : "unknown";
   }
 

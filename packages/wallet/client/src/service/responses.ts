@@ -33,16 +33,7 @@ export function readError({ status }: Response, { error }: JsonObject): ServiceC
       { data: { status }, retryable: status >= 500 || status === 429 },
     );
   }
-  // `details` starts with full-service's wording, and is the only text in a JSON-RPC error of earlier releases.
-  const {
-    code,
-    details,
-    message = details,
-    retryable,
-    recovery,
-    account_id,
-    facts = { recovery, account_id },
-  } = stated;
+  const { code, message, retryable, recovery, account_id, facts = { recovery, account_id } } = stated;
   return new ServiceClientError(code, String(message), {
     data: readFacts(facts),
     retryable: retryable === true,

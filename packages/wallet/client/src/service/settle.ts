@@ -112,11 +112,6 @@ class Withdrawal {
 
   async #cancel(reason: string): Promise<Settlement | undefined> {
     const { is_cancelled, outcome } = await this.#takeLock(findToken(this.#request));
-    if (is_cancelled === undefined)
-      throw new ServiceClientError(
-        "InvalidParams",
-        "this wallet service does not support final cancellations: upgrade it to 0.6 or later",
-      );
     if (is_cancelled) return { status: "cancelled", reason };
     if (outcome !== "paid") return undefined;
     if (isAmountBug(this.#request.amount)) return PAID_OTHER_TERMS;

@@ -1,9 +1,8 @@
 import { isUnset, MISPLACED_PARAMETER } from "@mobilecoin-ts/sdk/internal/values";
 import type { TransactionLog } from "./api-types.ts";
 import { addPage, requireKey, toAmountJson } from "./arguments.ts";
-import { findCancelRestriction, sendCancellation } from "./cancel.ts";
+import { findCancelRestriction } from "./cancel.ts";
 import type { ServiceClient, SweepDryRun, SweepParams } from "./client-types.ts";
-import { ServiceClientError } from "./error.ts";
 import { listFeed } from "./feeds.ts";
 import { pageByOffset, yieldUntilAborted } from "./paging.ts";
 import type { RunningWithdrawals } from "./running-withdrawals.ts";
@@ -16,7 +15,6 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
   function sweep(params: SweepParams & { dry_run: true }, call?: RequestOptions): Promise<SweepDryRun>;
   function sweep(params: SweepParams, call?: RequestOptions): Promise<TransactionLog>;
   async function sweep(params: SweepParams & { dry_run?: boolean }, call?: RequestOptions): Promise<unknown> {
-    if (params.dry_run) await requireDryRuns(api, call);
     const result = await running.run(params, (stopped) =>
       api.method("build_and_submit_sweep", params, params.dry_run ? "quote" : LOG, call, stopped),
     );
@@ -42,9 +40,9 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
       };
       const stopsFirst = params.idempotency_key && !willBeRejected(params, call);
       if (stopsFirst) stop(params.idempotency_key);
-      const result = await sendCancellation(api, params, call);
-      // Release 0.5 accepts the names that later releases reject.
-      if (!stopsFirst) stop(params.idempotency_key || result[LOG]?.idempotency_key);
+      const result = await api.method("cancel_transaction", params, "outcome", call);
+      // A request that names only a log reveals its key in the response.
+      if (!stopsFirst) stop(result[LOG]?.idempotency_key);
       return result;
     },
     async *list(params = {}, call) {
@@ -66,14 +64,4 @@ function willBeRejected(params: object, call: RequestOptions | undefined): boole
     ([name, value]) => value !== undefined && MISPLACED_PARAMETER.test(name),
   );
   return isMisplaced || findCancelRestriction(params) !== undefined;
-}
-
-/** Checks that the service supports a sweep's dry run. @throws ServiceClientError if it would really sweep. */
-async function requireDryRuns(api: Transport, call?: RequestOptions): Promise<void> {
-  const { string: version } = await api.method("version", {}, "string", call);
-  if (!version.startsWith("0.5.")) return;
-  throw new ServiceClientError(
-    "InvalidParams",
-    `wallet service ${version} would ignore dry_run and sweep the account: upgrade it to 0.6 or later`,
-  );
 }
