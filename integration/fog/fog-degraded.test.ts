@@ -1,11 +1,12 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test, vi } from "vitest";
 import { syncPeriod } from "../../apps/cli/src/commands/activity/sync-period.ts";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import { openEngine } from "../../packages/wallet/service/src/engine/open-engine.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
 import { ManualPolls } from "../../packages/wallet/service/src/testing/manual-polls.ts";
+import { memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 
 test("a statement waits for Fog only if a missing block can belong to its period", async () => {
   const network = await MemoryFogNetwork.create();
@@ -53,8 +54,7 @@ test("the wallet service is not ready while Fog is current but fails the block l
   network.fund(accountKey.defaultSubaddress, Array<bigint>(12).fill(10n ** 12n));
   let now = 0;
   const polls = new ManualPolls(() => now);
-  await using engine = await openEngine({
-    store: memoryStore(),
+  await using engine = await openEngineOn(memoryDatabase(), {
     passphrase: "correct horse",
     scryptCostLog2: 4,
     network: network.fog,

@@ -32,8 +32,13 @@ export class Fixture {
   }
 
   async #read(name: string): Promise<Uint8Array | undefined> {
-    await this.#beforeRead?.();
+    await this.awaitRead();
     return this.#records.get(name);
+  }
+
+  /** Resolves when a record may be read, and rejects if the store is broken. */
+  protected async awaitRead(): Promise<void> {
+    await this.#beforeRead?.();
   }
 
   /** Makes every read of the store fail until the test has finished. */

@@ -16,9 +16,13 @@ import { SdkError } from "@mobilecoin-ts/sdk";
 import type { ServiceAccount, WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, vi } from "vitest";
 import { printableAddress } from "../../packages/wallet/service/src/model/shapes.ts";
+import { qualify } from "../../packages/wallet/service/src/storage/database/builder.ts";
+import { type Connection, compile } from "../../packages/wallet/service/src/storage/database/program.ts";
+import { RecordStore } from "../../packages/wallet/service/src/storage/database/record-store.ts";
 import { createMark } from "../../packages/wallet/service/src/storage/restore-mark.ts";
 import { ApiClient } from "../../packages/wallet/service/src/testing/api-client.ts";
 import { eventually } from "../../packages/wallet/service/src/testing/eventually.ts";
+import { copyDatabase, memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 import { synced, testEngine } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { Fixture, KEY, LIFETIME, OTHER_TERMS, OWNER, PAYEE, TERMS, testTable, WAITS } from "./fixture.ts";
 
@@ -83,6 +87,7 @@ function toParams({ to, amount }: typeof TERMS) {
 /** A service with one account. Its ledger accepts transactions, but includes none of them by default. */
 class Service extends Fixture {
   engine!: WalletEngine;
+  database = memoryDatabase();
   #accountId = "";
 
   static async open(): Promise<Service> {
@@ -115,18 +120,15 @@ class Service extends Fixture {
 
   /** Copies the store, runs `lost`, and restarts the service on the copy as a restored backup. */
   async restoreAfter(lost: Situation): Promise<void> {
-    const { store } = this;
     await this.engine.close();
-    const backup = new Map<string, Uint8Array | undefined>();
-    for (const name of await store.names("")) backup.set(name, await store.get(name));
+    const backup = await copyDatabase(this.database);
     await this.#start();
     await this.sync();
     await lost(this);
     await this.engine.close();
     const mark = createMark({ transactionLifetime: 2n * LIFETIME });
-    backup.set(mark.name, mark.bytes);
-    for (const name of new Set([...backup.keys(), ...(await store.names(""))]))
-      await store.update(name, () => backup.get(name));
+    await new RecordStore(backup).update(mark.name, () => mark.bytes);
+    this.database = backup;
     await this.#start();
     await this.sync();
   }
@@ -136,7 +138,16 @@ class Service extends Fixture {
   }
 
   async #start(): Promise<void> {
-    this.engine = await testEngine({ network: this.ledger, store: this.store, tombstoneDistance: LIFETIME });
+    const stored = this.database;
+    const database: Connection = {
+      dialect: stored.dialect,
+      read: async (query) => {
+        if (compile(stored.dialect, query).sql.includes(qualify("records"))) await this.awaitRead();
+        return stored.read(query);
+      },
+      transact: (program) => stored.transact(program),
+    };
+    this.engine = await testEngine({ network: this.ledger, database, tombstoneDistance: LIFETIME });
   }
 }
 
@@ -198,7 +209,7 @@ const SITUATIONS: Record<string, Situation> = {
   "waiting for change": async (service) => {
     await service.call(PAY, { ...toParams(TERMS), idempotency_key: "earlier" });
     // A waiting payment has no log, so only its new record shows that the wait has started.
-    const countRecords = async () => (await service.store.names("")).length;
+    const countRecords = async () => (await new RecordStore(service.database).names("")).length;
     const before = await countRecords();
     void service.request(PAY, toParams(TERMS));
     service.hasRunningCall = true;

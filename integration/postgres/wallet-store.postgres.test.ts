@@ -72,7 +72,7 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     const lease = parts.use(
       await acquireLease(database, { durationMs, isStandby: true, lastWrite: new LastWrite(newFolder()) }),
     );
-    const connection = parts.use(await LeasedConnection.open(lease, url, async () => {}));
+    const connection = await LeasedConnection.open(lease, async () => {});
     const held = parts.move();
     return {
       lease,
@@ -425,9 +425,8 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     const { engine } = service;
     const logs = await Array.fromAsync(engine.reads.transactionLogs());
     expect(logs).toMatchObject([{ idempotencyKey: "withdrawal-1", status: "succeeded" }]);
-    expect(engine.transactionLogs()).toEqual(logs);
-    const [account] = engine.accounts;
-    expect(account?.addresses({ offset: 1, limit: 1 })).toMatchObject([{ comment: "Legacy Change" }]);
+    const addresses = engine.reads.addresses(engine.accounts[0]!.id, { offset: 1, limit: 1 });
+    expect(await Array.fromAsync(addresses)).toMatchObject([{ comment: "Legacy Change" }]);
   });
 
   test("rejects tables from a newer version", async () => {

@@ -7,9 +7,7 @@ import {
   verifyWebhook,
   type WebhookEvent,
 } from "@mobilecoin-ts/client/service";
-import { readOutcome } from "@mobilecoin-ts/sdk";
 import { httpApp, sendText, startHttpServer } from "@mobilecoin-ts/service/http";
-import { isWebhookGenuine } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import {
   newWebhookSecret,
@@ -85,25 +83,6 @@ test("a sweep's dry run returns its quote and sends nothing", async () => {
   expect(shop.ledger.proposed).toHaveLength(sent);
 });
 
-test("sends no dry run to a service that would ignore it", async () => {
-  const methods: string[] = [];
-  const service = createServiceClient({
-    url: "http://127.0.0.1",
-    async fetch(_, init) {
-      methods.push(JSON.parse(String(init?.body)).method);
-      return Response.json({ result: { string: "0.5.0" } });
-    },
-  });
-  const sweep = {
-    account_id: "a",
-    recipient_public_address: "b",
-    idempotency_key: "c",
-    dry_run: true,
-  } as const;
-  await expect(service.withdrawals.sweep(sweep)).rejects.toThrow("upgrade it");
-  expect(methods).toEqual(["version"]);
-});
-
 test("accepts any context with a signal as request options", async () => {
   const context = { signal: new AbortController().signal, queryKey: ["accounts"] };
   expect(await Array.fromAsync(connect().accounts.list(context))).not.toEqual([]);
@@ -149,19 +128,6 @@ test("a repeated key with another amount is not unpaid while its withdrawal is p
   await expect(withdrawals.create({ ...request, amount: "0.51 MOB" })).rejects.toMatchObject({
     ...expected,
     message: expect.stringContaining(id),
-  });
-});
-
-test("a reused key is unpaid only if it was cancelled, whichever release the service runs", async () => {
-  const fail = (facts: object) => {
-    const data = { code: "IdempotencyKeyReused", facts: { outcome: "unpaid", ...facts } };
-    const { withdrawals } = connect({ fetch: async () => Response.json({ error: { data } }) });
-    return withdrawals.create(order("1 MOB")).catch(readOutcome);
-  };
-  expect(await fail({})).toEqual({ outcome: "unknown" });
-  expect(await fail({ by: "cancellation", idempotency_key: "a" })).toEqual({
-    outcome: "unpaid",
-    idempotencyKey: "a",
   });
 });
 
@@ -282,30 +248,23 @@ test("both verifiers accept any form of headers, and reject altered, old and uns
   const genuine = { ...signWebhook([secret], "a", now, body) };
   const check = async (headers: Record<string, string>, text = body) => {
     const request = new Request("https://shop.invalid", { method: "POST", headers, body: text });
-    const verdict = await verifyWebhook(request, secret).then(
+    return verifyWebhook(request, secret).then(
       ({ id }) => id,
       ({ code }) => code,
     );
-    return [
-      verdict,
-      isWebhookGenuine(secret, headers, text),
-      isWebhookGenuine(secret, request.headers, text),
-    ];
   };
   const upperCase = Object.fromEntries(
     Object.entries(genuine).map(([name, value]) => [name.toUpperCase(), value]),
   );
-  expect(await check(upperCase)).toEqual(["a", true, true]);
-  const rejected = ["InvalidWebhook", false, false];
-  expect(await check(genuine, `${body} `)).toEqual(rejected);
+  expect(await check(upperCase)).toBe("a");
+  expect(await check(genuine, `${body} `)).toBe("InvalidWebhook");
   for (const headers of [
     {},
     { ...genuine, "webhook-id": "b" },
     signWebhook([secret], "a", now - 301, body),
     signWebhook([newWebhookSecret()], "a", now, body),
   ])
-    expect(await check({ ...headers })).toEqual(rejected);
-  expect(isWebhookGenuine("", { ...signWebhook([""], "a", now, body) }, body)).toBe(false);
+    expect(await check({ ...headers })).toBe("InvalidWebhook");
 
   const endless = new ReadableStream({ pull: (stream) => stream.enqueue(new Uint8Array(1 << 20)) });
   const init = { method: "POST", headers: genuine, body: endless, duplex: "half" };

@@ -1,14 +1,14 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { SEARCH_CODES, viewAnswerCodec } from "@mobilecoin-ts/fog";
 import { systemClock } from "@mobilecoin-ts/runtime";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
-import { openEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { invoiceSource } from "../../packages/wallet/service/src/api/rest/invoices/invoice-source.ts";
 import { DepositFeed } from "../../packages/wallet/service/src/engine/deposits/deposit-feed.ts";
 import { Invoices } from "../../packages/wallet/service/src/engine/invoices/invoices.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
+import { memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 
 const PATIENTLY = { timeout: 30_000, interval: 10 };
 const EXPIRY = 1_000;
@@ -28,7 +28,7 @@ async function setUp() {
   network.hintFor = (address) => (address.fogReportUrl === "" ? fakeFogHint() : hintFor(address));
   network.fund(AccountKey.random().defaultSubaddress, [1n]);
   const options = { passphrase: "correct horse", scryptCostLog2: 4, pollInterval: 10 };
-  const engine = await openEngine({ ...options, store: memoryStore(), network: network.fog });
+  const engine = await openEngineOn(memoryDatabase(), { ...options, network: network.fog });
   onTestFinished(() => engine.close());
   const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
   const account = await engine.importAccount({ accountKey });
@@ -135,7 +135,7 @@ test("a recovery repairs a false spend and an invented record, and publishes no 
   const append = network.view.append.bind(network.view);
   vi.spyOn(network.view, "append").mockImplementationOnce((_, time) => append([txOut], time));
   network.fund(AccountKey.random().defaultSubaddress, [1n]);
-  const countDeposits = async () => (await engine.deposits(undefined, 10)).length;
+  const countDeposits = async () => (await engine.reads.deposits(undefined, 10)).length;
   await expect.poll(countDeposits, PATIENTLY).toBe(2);
 
   await account.recover();

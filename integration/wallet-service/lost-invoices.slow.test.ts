@@ -1,15 +1,15 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { blockVersion, createTxOut, fakeFogHint, formatMemo } from "@mobilecoin-ts/transaction";
-import { openEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SubaddressFinder } from "../../packages/wallet/sdk/src/account/outputs/subaddress-finder.ts";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import { openWallet } from "../../packages/wallet/sdk/src/wallet/open-wallet.ts";
+import { memoryStore, openWallet } from "../../packages/wallet/sdk/src/wallet/open-wallet.ts";
 import { invoiceSource } from "../../packages/wallet/service/src/api/rest/invoices/invoice-source.ts";
 import { Invoices } from "../../packages/wallet/service/src/engine/invoices/invoices.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
 import { deriveInvoice } from "../../packages/wallet/service/src/model/records/invoice-record.ts";
+import { memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 import {
   createInlineSigner,
   FEE,
@@ -64,13 +64,12 @@ async function setUp(source: (typeof SOURCES)[number]) {
   }
   if (source === "verified blocks") appendOtherSpends(network);
 
-  const store = memoryStore();
+  const database = memoryDatabase();
   const access = { "a ledger": network, "verified blocks": new VerifiedView(network), Fog: network.fog }[
     source
   ];
   const open = () =>
-    openEngine({
-      store,
+    openEngineOn(database, {
       passphrase: "correct horse",
       scryptCostLog2: 4,
       pollInterval: 5,
@@ -101,7 +100,7 @@ async function setUp(source: (typeof SOURCES)[number]) {
       await shop.engine.close();
       shop.engine = await open();
     },
-    countDeposits: async () => (await shop.engine.deposits(undefined, 100)).length,
+    countDeposits: async () => (await shop.engine.reads.deposits(undefined, 100)).length,
     recreate() {
       const amount = { value: 33n * MOB, tokenId: 0n };
       const terms = {

@@ -1,14 +1,16 @@
 import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
-import { Mobilecoind, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
+import { Mobilecoind, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { assert, expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { accountKeyToApi } from "../../packages/wallet/service/src/api/shared/proposals/api-messages.ts";
 import { ManagedAccount } from "../../packages/wallet/service/src/engine/accounts/managed-account.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
 import { ApiClient } from "../../packages/wallet/service/src/testing/api-client.ts";
+import { memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 
 const PATIENTLY = { timeout: 30_000, interval: 10 };
 const MOB = 10n ** 12n;
@@ -19,9 +21,14 @@ async function setUp() {
   network.hintFor = (address) => (address.fogReportUrl === "" ? fakeFogHint() : hintFor(address));
   network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(30).fill(1n));
   const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
-  const store = memoryStore();
+  const database = memoryDatabase();
   const open = (access: MemoryFogNetwork | MemoryFogNetwork["fog"] = network.fog) =>
-    openEngine({ store, passphrase: "correct horse", scryptCostLog2: 4, pollInterval: 10, network: access });
+    openEngineOn(database, {
+      passphrase: "correct horse",
+      scryptCostLog2: 4,
+      pollInterval: 10,
+      network: access,
+    });
   const connect = (engine: WalletEngine) => {
     const { client } = new Mobilecoind({ engine, chainId: "local" });
     const monitor = (firstSubaddress: bigint, numSubaddresses: bigint, firstBlock = 0n) =>

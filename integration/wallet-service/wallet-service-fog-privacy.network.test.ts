@@ -1,14 +1,16 @@
 import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
 import { PHONE_SDKS, StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { fakeFogHint, RING_SIZE } from "@mobilecoin-ts/transaction";
-import { Mobilecoind, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
+import { Mobilecoind, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { assert, expect, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { METHODS_V1 } from "../../packages/wallet/service/src/api/json-rpc/v1/methods-v1.ts";
 import { accountKeyToApi } from "../../packages/wallet/service/src/api/shared/proposals/api-messages.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
 import { submitTransaction } from "../../packages/wallet/service/src/engine/payments/submit-transaction.ts";
 import { ApiClient } from "../../packages/wallet/service/src/testing/api-client.ts";
+import { memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 
 const OFTEN = { interval: 10 };
 const MOB = 10n ** 12n;
@@ -21,8 +23,7 @@ async function setUp() {
   network.fund(stranger, Array<bigint>(30).fill(1n));
   const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
   const open = () =>
-    openEngine({
-      store: memoryStore(),
+    openEngineOn(memoryDatabase(), {
       passphrase: "correct horse",
       scryptCostLog2: 4,
       pollInterval: 10,

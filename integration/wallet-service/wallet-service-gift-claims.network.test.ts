@@ -1,22 +1,13 @@
 import { AccountKey, encodePrintable, mnemonicFromEntropy } from "@mobilecoin-ts/account";
-import { memoryStore, type Store } from "@mobilecoin-ts/sdk";
-import { openEngine } from "@mobilecoin-ts/wallet-service";
 import { describe, expect, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { claimGift } from "../../packages/wallet/service/src/api/json-rpc/v1/claim-gift.ts";
 import { keyOfClaim } from "../../packages/wallet/service/src/engine/indexing/payment-ids.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
+import { copyDatabase, memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 import { FEE, MOB, synced } from "../../packages/wallet/service/src/testing/test-engine.ts";
 
 const NO_DEADLINE = Number.POSITIVE_INFINITY;
-
-async function backUp(store: Store): Promise<Store> {
-  const copy = memoryStore();
-  for (const name of await store.names("")) {
-    const value = await store.get(name);
-    await copy.update(name, () => value);
-  }
-  return copy;
-}
 
 // The tests run concurrently, because a claim is resubmitted only after several seconds.
 describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) => {
@@ -32,11 +23,10 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
       await vi.waitUntil(() => network.proposed.length >= count, 240_000);
     };
 
-    async function openService(store = memoryStore()) {
+    async function openService(database = memoryDatabase()) {
       const shutdown = new AbortController();
-      const engine = await openEngine({
+      const engine = await openEngineOn(database, {
         shutdown: shutdown.signal,
-        store,
         passphrase: "correct horse",
         scryptCostLog2: 4,
         pollInterval: 10,
@@ -70,15 +60,15 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
 
   test("has an unknown outcome until it is paid, across a restart and a fee increase", async () => {
     const { network, openService } = await fundGift();
-    const store = memoryStore();
+    const database = memoryDatabase();
     network.fate = "forgotten";
     {
-      await using service = await openService(store);
+      await using service = await openService(database);
       await expect(service.claim(0)).rejects.toMatchObject({ retryable: true, data: { outcome: "unknown" } });
     }
     network.minimumFees = new Map([[0n, 2n * FEE]]);
     network.fate = "appended";
-    await using service = await openService(store);
+    await using service = await openService(database);
     const txoId = await service.claim();
     await synced(service.engine, network);
     expect(await service.engine.reads.deposits()).toMatchObject([
@@ -89,19 +79,19 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
 
   test("has an unknown outcome at shutdown, and a restored log describes the replacement", async () => {
     const { network, code, proposed, openService } = await fundGift();
-    const store = memoryStore();
+    const database = memoryDatabase();
     network.fate = "forgotten";
     {
-      await using service = await openService(store);
+      await using service = await openService(database);
       const claiming = service.claim();
       await proposed();
       service.shutdown.abort();
       await expect(claiming).rejects.toMatchObject({ retryable: true, data: { outcome: "unknown" } });
     }
-    const backup = await backUp(store);
+    const backup = await copyDatabase(database);
     network.minimumFees = new Map([[0n, 2n * FEE]]);
     network.fate = "appended";
-    await using original = await openService(store);
+    await using original = await openService(database);
     const txoId = await original.claim();
     await using restored = await openService(backup);
     await expect(restored.claim()).rejects.toMatchObject({ data: { outcome: "paid", txoId } });
@@ -114,10 +104,10 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
 
   test("regains its address after a restore, and a payment from it regains its fee", async () => {
     const { openService } = await fundGift();
-    const store = memoryStore();
-    await (await openService(store)).engine.close();
-    const backup = await backUp(store);
-    await using original = await openService(store);
+    const database = memoryDatabase();
+    await (await openService(database)).engine.close();
+    const backup = await copyDatabase(database);
+    await using original = await openService(database);
     await original.account.assignAddress("customer");
     const txoId = await original.claim();
     const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: FEE, tokenId: 0n } }];

@@ -1,6 +1,6 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
-import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { silentLogger } from "@mobilecoin-ts/service";
 import {
   blockVersion,
@@ -10,10 +10,12 @@ import {
   keyImagesOf,
   type Tx,
 } from "@mobilecoin-ts/transaction";
-import { type EngineOptions, openEngine, type WalletEngine } from "@mobilecoin-ts/wallet-service";
+import type { EngineOptions, WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
 import { ApiClient } from "../../packages/wallet/service/src/testing/api-client.ts";
+import { memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 import {
   createInlineSigner,
   FEE,
@@ -43,13 +45,12 @@ async function openShop(
   network.fund(CUSTOMER, Array<bigint>(40).fill(1n));
   const fog = network.reports.fogAt("insecure-fog://localhost");
   const key = AccountKey.fromMnemonic(generateMnemonic(), 0, fog);
-  const store = memoryStore();
+  const database = memoryDatabase();
   const warn = vi.fn();
   let skippedMs = 0;
   let sleeps = 0;
   const open = () =>
-    openEngine({
-      store,
+    openEngineOn(database, {
       passphrase: "correct horse",
       scryptCostLog2: 4,
       pollInterval: 5,

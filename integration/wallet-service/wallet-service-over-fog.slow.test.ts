@@ -1,8 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
-import { openEngine } from "@mobilecoin-ts/wallet-service";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
+import { memoryDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
 
 const PATIENTLY = { timeout: 30_000, interval: 10 };
 
@@ -10,9 +11,14 @@ async function overFog() {
   const network = await MemoryFogNetwork.create();
   network.fund(AccountKey.random().defaultSubaddress, [1n]);
   const accountKey = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
-  const store = memoryStore();
+  const database = memoryDatabase();
   const open = (access: MemoryFogNetwork | MemoryFogNetwork["fog"] = network.fog) =>
-    openEngine({ store, passphrase: "correct horse", scryptCostLog2: 4, pollInterval: 10, network: access });
+    openEngineOn(database, {
+      passphrase: "correct horse",
+      scryptCostLog2: 4,
+      pollInterval: 10,
+      network: access,
+    });
   return { network, accountKey, open };
 }
 
@@ -32,7 +38,7 @@ test("a wallet service reports that it is behind while Fog view lacks blocks", a
 
   network.feed("view");
   await expect.poll(() => engine.syncStatus, PATIENTLY).toMatchObject({ state: "synced", isReady: true });
-  expect(engine.deposits()).toHaveLength(12);
+  expect(await engine.reads.deposits()).toHaveLength(12);
 });
 
 test("a deposit to an address that is assigned later is found without a new block", async () => {
@@ -42,7 +48,7 @@ test("a deposit to an address that is assigned later is found without a new bloc
   const account = await engine.importAccount({ accountKey });
   await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
   await account.assignAddress("late");
-  await expect.poll(() => engine.deposits(), PATIENTLY).toMatchObject([{ comment: "late" }]);
+  await expect.poll(() => engine.reads.deposits(), PATIENTLY).toMatchObject([{ comment: "late" }]);
 });
 
 test("an account without Fog is rejected, or reported if it is already stored", async () => {
@@ -92,12 +98,12 @@ test("logs over Fog report the keys that another device paid, including a failed
   await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
   const { log } = await account.build({ payees: [payee], idempotencyKey: "failed", tombstoneBlock: 4n });
   network.fund(payee.to, [1n]);
-  await expect.poll(() => engine.transactionLog(log.id).status, PATIENTLY).toBe("failed");
+  await expect.poll(async () => (await engine.reads.transactionLog(log.id)).status, PATIENTLY).toBe("failed");
 
   await using device = await openWallet({ account: accountKey, network });
   for (const idempotencyKey of ["failed", "unknown"]) await device.pay(payee, { idempotencyKey });
   await expect
-    .poll(() => engine.transactionLog(log.id), PATIENTLY)
+    .poll(() => engine.reads.transactionLog(log.id), PATIENTLY)
     .toMatchObject({ status: "succeeded", finalizedBlockIndex: 4n, outputs: [{ amount: payee.amount }] });
   expect(await account.pay({ payees: [payee], idempotencyKey: "unknown" })).toMatchObject({
     status: "succeeded",

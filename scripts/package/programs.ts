@@ -16,7 +16,6 @@ const PROGRAMS = [
   "devnet/kit/network-process.js",
   "devnet/ledger/mine-process.js",
   "devnet/nodes/node-process.js",
-  "wallet-service/storage/database/blocking-reader-thread.js",
 ];
 
 const BUNDLE_DIRECTORY = "programs";

@@ -9,7 +9,6 @@ import { backUpWalletService } from "@mobilecoin-ts/wallet-service";
 import { openEngineOn } from "../../../packages/wallet/service/src/engine/open-engine.ts";
 import { serveEngine } from "../../../packages/wallet/service/src/operations/startup/serve-engine.ts";
 import type { Connection } from "../../../packages/wallet/service/src/storage/database/program.ts";
-import { RecordStore } from "../../../packages/wallet/service/src/storage/database/record-store.ts";
 import { waitForFolder } from "../../../packages/wallet/service/src/storage/service-directory.ts";
 import { bareSigner } from "../../../packages/wallet/service/src/testing/bare-signer.ts";
 import type { Step } from "../../../testkit/network/fog-connection.ts";
@@ -168,8 +167,7 @@ export class MortalService {
     };
     resources.adopt(await waitForFolder(directory, { clock }), (lock) => lock.close());
     const connection = makeMortal(await shared.hold(storage.connect(resources)), process, shared);
-    const engine = await openEngineOn(async () => connection, {
-      store: new RecordStore(connection),
+    const engine = await openEngineOn(connection, {
       network: network.accessFor(step, clock),
       invoiceMoves: INVOICE_MOVES,
       ...{ passphrase: PASSPHRASE, scryptCostLog2: 4, signerFor: bareSigner },
@@ -211,7 +209,6 @@ function makeMortal(connection: Connection, process: MortalProcess, clock: Virtu
   return {
     dialect: connection.dialect,
     read: (query) => whileAlive(() => connection.read(query)),
-    readSync: (query) => connection.readSync(query),
     transact: (program) => process.step(() => whileAlive(() => connection.transact(program))),
   };
 }

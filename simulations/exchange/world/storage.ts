@@ -101,7 +101,7 @@ function createPostgresStorage(directory: string): Storage {
         await lease[Symbol.asyncDispose]();
         await execute(url.href, "UPDATE wallet_service_lease SET duration_ms = 0");
       });
-      return owner.use(await LeasedConnection.open(lease, url.href, async () => {}));
+      return LeasedConnection.open(lease, async () => {});
     },
     async reset() {
       await remove();

@@ -5,8 +5,7 @@ export { Mobilecoind, type MobilecoindOptions } from "./api/mobilecoind/mobileco
 export { type MonitorRange, monitorIdOf } from "./api/mobilecoind/monitor.ts";
 export { type MobilecoindServerOptions, startMobilecoind } from "./api/mobilecoind/start-mobilecoind.ts";
 export { startT3Reports, type T3ReportOptions } from "./api/mobilecoind/t3/t3-reports.ts";
-export { isWebhookGenuine } from "./api/rest/webhooks/signature.ts";
-export { type EngineOptions, openEngine } from "./engine/open-engine.ts";
+export type { EngineOptions } from "./engine/open-engine.ts";
 export type * from "./model/engine.ts";
 export { WalletServiceError, type WalletServiceErrorCode } from "./model/error.ts";
 export type { BlockOutputs, LedgerBlock, LedgerReads, WatchedTimestamp } from "./model/ledger-reads.ts";

@@ -1,7 +1,9 @@
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { Writable } from "node:stream";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
-import { openEngine, openGuarded, startJsonRpc } from "@mobilecoin-ts/wallet-service";
+import { startWalletService } from "@mobilecoin-ts/wallet-service";
 import { Command } from "commander";
 import { afterEach, expect, test, vi } from "vitest";
 import { addWalletServiceKeyCommands } from "./api-keys.ts";
@@ -29,14 +31,15 @@ async function run(...args: string[]): Promise<string> {
 test("creates, lists and revokes the API keys and webhooks of a running service", async () => {
   vi.stubEnv("MC_API_KEY", "the first key");
   const network = new MemoryLedger();
-  await using engine = await openEngine({
-    store: memoryStore(),
+  using folder = mkdtempDisposableSync(join(tmpdir(), "access-"));
+  await using server = await startWalletService({
+    folder: folder.path,
     passphrase: "p",
     network,
     scryptCostLog2: 4,
+    apiKey: "the first key",
+    port: 0,
   });
-  await using guarded = await openGuarded({ engine, apiKey: "the first key" });
-  const server = await startJsonRpc({ ...guarded, port: 0 });
   const to = ["--url", server.url];
 
   const secret = (
@@ -65,6 +68,4 @@ test("creates, lists and revokes the API keys and webhooks of a running service"
     .split("\n")
     .map((line) => JSON.parse(line).action);
   expect(actions).toEqual(["key_created", "key_revoked", "webhook_added", "called", "webhook_removed"]);
-  await guarded.close();
-  await server.close();
 });

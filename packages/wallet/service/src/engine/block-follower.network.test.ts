@@ -1,9 +1,12 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { createLogger } from "@mobilecoin-ts/service";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+import type { Connection } from "../storage/database/program.ts";
+import { RecordStore } from "../storage/database/record-store.ts";
 import { ManualPolls } from "../testing/manual-polls.ts";
+import { copyDatabase, memoryDatabase } from "../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
 import { TableWriter } from "./indexing/table-writer.ts";
 import { AccountWallet } from "./wallet/account-wallet.ts";
@@ -25,15 +28,11 @@ async function openIdleEngine(options: Parameters<typeof testEngine>[0], count: 
 
 /** Returns the block count from which an account would resume after a crash. */
 async function readSavedBlockCount(
-  store: Store,
+  database: Connection,
   account: AccountKey,
   network: MemoryLedger,
 ): Promise<bigint> {
-  const crashed = memoryStore();
-  for (const name of await store.names("")) {
-    const bytes = await store.get(name);
-    await crashed.update(name, () => bytes);
-  }
+  const crashed = new RecordStore(await copyDatabase(database));
   await using wallet = await openWallet({ account, network, store: crashed });
   return wallet.blockCount;
 }
@@ -81,10 +80,10 @@ test("idle accounts notice a spend by another wallet, also if its key image is s
 
 test("an idle account saves its state rarely, and a crash costs a bounded rescan", async () => {
   const network = ledgerOfStrangers(1);
-  const store = memoryStore();
+  const database = memoryDatabase();
   let now = 0;
-  const { engine, settle } = await openIdleEngine({ network, store }, 1, () => now);
-  const writes = vi.spyOn(store, "update");
+  const { engine, settle } = await openIdleEngine({ network, database }, 1, () => now);
+  const writes = vi.spyOn(RecordStore.prototype, "update");
   for (let i = 0; i < 260; i++) {
     now += 10_000;
     await engine.networkState();
@@ -92,7 +91,7 @@ test("an idle account saves its state rarely, and a crash costs a bounded rescan
     await settle();
   }
   expect(writes.mock.calls.length).toBeLessThan(5);
-  const saved = await readSavedBlockCount(store, engine.accounts[0]!.secrets().accountKey!, network);
+  const saved = await readSavedBlockCount(database, engine.accounts[0]!.secrets().accountKey!, network);
   expect(saved).toBeGreaterThanOrEqual(261n - 128n);
 });
 
@@ -108,10 +107,10 @@ test.each([
     const state = await network.networkState();
     Object.assign(network, { heights: async () => state });
     vi.spyOn(network, "networkState").mockResolvedValue({ ...state, blockCount: 41n + networkLead });
-    const store = memoryStore();
+    const database = memoryDatabase();
     let now = 0;
     const polls = new ManualPolls(() => now);
-    await using engine = await testEngine({ network, store, ...polls.options });
+    await using engine = await testEngine({ network, database, ...polls.options });
     const accountKey = AccountKey.random();
     const account = await engine.importAccount({ accountKey });
     if (task === "rescan") {
@@ -129,7 +128,7 @@ test.each([
 
     do await polls.poll();
     while (engine.syncStatus.scanningAccountIds?.length !== 0);
-    expect(await readSavedBlockCount(store, accountKey, network)).toBe(41n);
+    expect(await readSavedBlockCount(database, accountKey, network)).toBe(41n);
   },
 );
 

@@ -4,13 +4,14 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { MerkleFrontier, makeChildBlock, makeOriginBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { memoryStore, type NetworkState, type ProposeOutcome, WalletState } from "@mobilecoin-ts/sdk";
+import { type NetworkState, type ProposeOutcome, WalletState } from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { blockVersion, createTxOut, fakeFogHint, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
 import { expect, test, vi } from "vitest";
 import { eventually } from "../testing/eventually.ts";
+import { memoryDatabase } from "../testing/test-database.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
-import { openEngine } from "./open-engine.ts";
+import { openEngineOn } from "./open-engine.ts";
 
 const owner = AccountKey.fromRootEntropy(new Uint8Array(32).fill(7));
 const UNTRACKED = 5000n;
@@ -63,9 +64,8 @@ test.each([
   const block = makeChildBlock(origin.block, blockVersion(0), contents, tree.rootElement());
   for (const data of [origin, { block, contents }])
     network.store.appendBlock({ ...data, signature: undefined, metadata: undefined });
-  await using engine = await openEngine({
+  await using engine = await openEngineOn(memoryDatabase(), {
     network,
-    store: memoryStore(),
     passphrase: "",
     scryptCostLog2: 4,
     pollInterval: 5,

@@ -1,32 +1,33 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { beforeEach, describe, expect, test } from "vitest";
 import type { ServiceAccount, TransactionLog, WalletEngine } from "../model/engine.ts";
+import type { Connection } from "../storage/database/program.ts";
+import { RecordStore } from "../storage/database/record-store.ts";
+import { memoryDatabase } from "../testing/test-database.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../testing/test-engine.ts";
 
 const exchange = AccountKey.random();
 const bob = AccountKey.random();
 
 let network: MemoryLedger;
-let store: Store;
+let database: Connection;
 
 beforeEach(() => {
   network = ledgerOfStrangers();
-  store = memoryStore();
+  database = memoryDatabase();
 });
 
-const open = () => testEngine({ network, store });
+const open = () => testEngine({ network, database });
 
 /** Returns the MOB balance, omitting the fields that are zero. */
-function balanceOf(account: ServiceAccount, subaddress?: bigint) {
-  const balances = subaddress === undefined ? account.balances() : account.balancesOf(subaddress);
+function balanceOf(account: ServiceAccount, balances = account.balances()) {
   return Object.fromEntries(Object.entries(balances.get(0n) ?? {}).filter(([, value]) => value !== 0n));
 }
 
 async function ended(engine: WalletEngine, { id }: TransactionLog): Promise<TransactionLog> {
   for (;;) {
-    const log = engine.transactionLog(id);
+    const log = await engine.reads.transactionLog(id);
     if (log.status !== "pending") return log;
     await new Promise((resolve) => setTimeout(resolve, 5));
   }
@@ -45,9 +46,9 @@ describe("an engine", () => {
       network.fund(customer.address, [MOB, 2n * MOB]);
       await inStep(engine, network);
       expect(balanceOf(account)).toEqual({ unspent: 3n * MOB, maxSpendable: 3n * MOB - FEE });
-      expect(balanceOf(account, 2n)).toEqual(balanceOf(account));
-      expect(balanceOf(account, 0n)).toEqual({});
-      expect(engine.findAddress(exchange.subaddress(2n))).toMatchObject({
+      expect(balanceOf(account, await engine.reads.balancesOf(account.id, 2n))).toEqual(balanceOf(account));
+      expect(balanceOf(account, await engine.reads.balancesOf(account.id, 0n))).toEqual({});
+      expect(await engine.reads.findAddress(exchange.subaddress(2n))).toMatchObject({
         comment: "customer 7",
         subaddressIndex: 2n,
       });
@@ -62,9 +63,9 @@ describe("an engine", () => {
     ]);
     const account = engine.account(ids[0]!);
     expect(balanceOf(account).unspent).toBe(3n * MOB);
-    expect(account.addresses().map(({ comment }) => comment)).toEqual([
-      ...["Main", "Legacy Change", "customer 7", "Change"],
-    ]);
+    expect((await Array.fromAsync(engine.reads.addresses(account.id))).map(({ comment }) => comment)).toEqual(
+      [...["Main", "Legacy Change", "customer 7", "Change"]],
+    );
     await engine.removeAccount(ids[1]!);
     expect(() => engine.account(ids[1]!)).toThrow(expect.objectContaining({ code: "AccountNotFound" }));
   });
@@ -76,7 +77,7 @@ describe("an engine", () => {
     await engine.changePassphrase("correct horse", "next");
     await engine.close();
     await expect(open()).rejects.toMatchObject({ code: "WrongPassphrase" });
-    await using again = await testEngine({ network, store, passphrase: "next" });
+    await using again = await testEngine({ network, database, passphrase: "next" });
     expect(again.accounts).toHaveLength(1);
   });
 
@@ -84,6 +85,7 @@ describe("an engine", () => {
     const engine = await open();
     await engine.createAccount();
     await engine.close();
+    const store = new RecordStore(database);
     const names = (await store.names("")).filter((name) => name !== "keyring");
     const retained = new Map(
       await Promise.all(names.map(async (name) => [name, await store.get(name)] as const)),
@@ -117,27 +119,29 @@ describe("a payment", () => {
     const log = await account.pay({ payees, idempotencyKey: "withdrawal 1", comment: "to Bob" });
     expect(log).toMatchObject({ status: "pending", comment: "to Bob", fee: { value: FEE, tokenId: 0n } });
     expect(balanceOf(account)).toMatchObject({ pending: MOB, unspent: 5n * MOB });
-    expect(account.txos({ status: "pending" }).map(({ id }) => id)).toContain(log.inputs[0]!.txoId);
+    expect(
+      (await Array.fromAsync(engine.reads.txos(account.id, { status: "pending" }))).map(({ id }) => id),
+    ).toContain(log.inputs[0]!.txoId);
     await network.propose(network.proposed[0]!);
     expect(await ended(engine, log)).toMatchObject({ status: "succeeded", finalizedBlockIndex: 3n });
     expect(balanceOf(account)).toEqual({
       ...{ spent: MOB, secreted: MOB / 2n, unspent: 5n * MOB + MOB / 2n - FEE },
       maxSpendable: 5n * MOB + MOB / 2n - 2n * FEE,
     });
-    expect(engine.txo({ id: log.outputs[0]!.txoId })).toMatchObject({ status: "secreted" });
-    expect(engine.txo({ id: log.change[0]!.txoId })).toMatchObject({ status: "unspent" });
+    expect(await engine.reads.txo({ id: log.outputs[0]!.txoId })).toMatchObject({ status: "secreted" });
+    expect(await engine.reads.txo({ id: log.change[0]!.txoId })).toMatchObject({ status: "unspent" });
     expect(await account.pay({ payees, idempotencyKey: "withdrawal 1" })).toMatchObject({ id: log.id });
-    expect(engine.transactionLogs({ accountId: account.id })).toHaveLength(1);
+    expect(await Array.fromAsync(engine.reads.transactionLogs({ accountId: account.id }))).toHaveLength(1);
   });
 
   test("from one subaddress does not touch the funds of other subaddresses", async () => {
     await account.requireSpendSubaddress(true);
     await expect(account.pay({ payees })).rejects.toMatchObject({ code: "SpendSubaddressRequired" });
     await ended(engine, await account.pay({ payees, spendSubaddress: 3n }));
-    expect([balanceOf(account, 2n).unspent, balanceOf(account, 3n).unspent]).toEqual([
-      3n * MOB,
-      3n * MOB - MOB / 2n - FEE,
-    ]);
+    expect([
+      balanceOf(account, await engine.reads.balancesOf(account.id, 2n)).unspent,
+      balanceOf(account, await engine.reads.balancesOf(account.id, 3n)).unspent,
+    ]).toEqual([3n * MOB, 3n * MOB - MOB / 2n - FEE]);
   });
 
   test("that can never land is marked as permanently failed", async () => {

@@ -1,13 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { Progress } from "@mobilecoin-ts/runtime/internal";
-import {
-  type FogAccess,
-  type LedgerAccess,
-  openWallet,
-  type Store,
-  type TransactionSigner,
-} from "@mobilecoin-ts/sdk";
+import { type FogAccess, type LedgerAccess, openWallet, type TransactionSigner } from "@mobilecoin-ts/sdk";
 import { LedgerConnection, StoreAccess, threadSigner } from "@mobilecoin-ts/sdk/files";
 import { requireCompleteWrapper } from "@mobilecoin-ts/sdk/internal";
 import type { LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device";
@@ -15,8 +9,8 @@ import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { MAX_INPUTS } from "@mobilecoin-ts/transaction";
 import type { WalletEngine } from "../model/engine.ts";
 import type { SignatureSource, TimeSource } from "../model/ledger-reads.ts";
-import { StoreConnection } from "../storage/compat/store-connection.ts";
 import type { Connection } from "../storage/database/program.ts";
+import { RecordStore } from "../storage/database/record-store.ts";
 import { changePassphrase, openKeyring } from "../storage/keyring.ts";
 import { StrictRecords } from "../storage/strict-records.ts";
 import { Tables } from "../storage/tables.ts";
@@ -33,11 +27,6 @@ import { OpenedEngine } from "./opened-engine.ts";
 import { HardwareWallet } from "./wallet/hardware-wallet.ts";
 
 export interface EngineOptions {
-  /**
-   * The store for all persistent state. Only one engine may use it at a time. The caller closes it after closing the
-   * engine.
-   */
-  readonly store: Store;
   /** The passphrase that decrypts the store. If the store is empty, this value becomes its passphrase. */
   readonly passphrase: string;
   /** A ledger to scan, or a network with Fog. The caller closes it after closing the engine. */
@@ -91,27 +80,13 @@ export interface EngineOptions {
 }
 
 /**
- * Opens the engine on a caller's store. Its tables are then held in memory, so memory use grows with the history.
+ * Opens the engine on a database that has the current schema, resumes pending payments, and starts scanning blocks. Only
+ * one engine may use the database at a time. The caller closes the connection after closing the engine.
  *
- * @deprecated Use `startWalletService`, whose `engine` keeps its history in SQLite or PostgreSQL.
- * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`, and the store's `SdkError`s.
+ * @throws WalletServiceError `WrongPassphrase`, `StoreTooNew`, `StoreDamaged`, and the connection's `SdkError`s.
  */
-export function openEngine(options: EngineOptions): Promise<WalletEngine> {
-  return openEngineOn(() => StoreConnection.open(options.store), options);
-}
-
-/**
- * Opens the engine from its stored state, resumes pending payments, and starts scanning blocks. Throws the same errors as
- * `openEngine`.
- *
- * @param connect Returns the connection to the tables, once the passphrase has been accepted.
- */
-export async function openEngineOn(
-  connect: () => Promise<Connection>,
-  options: EngineOptions,
-): Promise<WalletEngine> {
+export async function openEngineOn(connection: Connection, options: EngineOptions): Promise<WalletEngine> {
   const {
-    store,
     passphrase,
     network,
     tombstoneDistance,
@@ -120,9 +95,10 @@ export async function openEngineOn(
     logger = silentLogger,
   } = options;
   requireCompleteWrapper(network);
+  const store = new RecordStore(connection);
   const secret = await openKeyring(store, passphrase, options.scryptCostLog2);
   const records = new StrictRecords(store, secret);
-  const [connection, tables] = [await connect(), new Tables(secret)];
+  const tables = new Tables(secret);
   await migrateReleasedTables({ records, connection, tables, logger });
   const polledHeights = new PolledHeights(records, { connection, tables });
   await polledHeights.load();

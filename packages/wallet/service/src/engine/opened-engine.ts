@@ -58,7 +58,6 @@ import { migrateAccount } from "./migration/migrate-account.ts";
 import { storeOutcomes } from "./payments/removed-payments.ts";
 import { accountNotFound, logNotFound, Queries } from "./views/queries.ts";
 import { createReads, readCurrent } from "./views/reads.ts";
-import { EngineListMethods, type ListSource } from "./views/sync-lists.ts";
 import type { AccountContext } from "./wallet/account-wallet.ts";
 import { FailureFinality } from "./wallet/failure-finality.ts";
 import { findTransaction } from "./wallet/find-transaction.ts";
@@ -101,8 +100,8 @@ export interface OpenedEngineOptions
   readonly changePassphrase: (current: string, next: string) => Promise<void>;
 }
 
-/** The engine implementation that `openEngine` returns. */
-export class OpenedEngine extends EngineListMethods implements WalletEngine {
+/** The engine implementation that `openEngineOn` returns. */
+export class OpenedEngine implements WalletEngine {
   readonly reads: WalletReads;
   readonly invoices: StoredInvoices;
   readonly audit: AuditEntries;
@@ -126,7 +125,6 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     audit: AuditEntries,
     lastCursor: DepositCursor | undefined,
   ) {
-    super();
     const { connection, tables, store } = options;
     const accounts = this.#accounts;
     const onFailure = (error: unknown) => {
@@ -285,10 +283,6 @@ export class OpenedEngine extends EngineListMethods implements WalletEngine {
     engine.#follower.start(engine.#closing.signal);
     void engine.#moves?.run(engine.#closing.signal);
     return engine;
-  }
-
-  protected get listSource(): ListSource {
-    return this.#context;
   }
 
   get heights(): EngineHeights {

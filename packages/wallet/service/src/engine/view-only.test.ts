@@ -27,8 +27,8 @@ test("a view-only account finds funds, builds a payment, and submits it once it 
   expect(await account.acceptSigned(log.id, tx)).toMatchObject({ status: "signed" });
   await account.submit(log.id);
   await inStep(engine, network);
-  while (engine.transactionLog(log.id).status === "pending")
+  while ((await engine.reads.transactionLog(log.id)).status === "pending")
     await new Promise((resolve) => setTimeout(resolve, 5));
-  expect(engine.transactionLog(log.id)).toMatchObject({ status: "succeeded" });
+  expect(await engine.reads.transactionLog(log.id)).toMatchObject({ status: "succeeded" });
   expect(balance()).toMatchObject({ secreted: MOB });
 });

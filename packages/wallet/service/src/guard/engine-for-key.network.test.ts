@@ -1,6 +1,6 @@
 import { AccountKey, burnAddress, type PublicAddress } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { memoryStore, SdkError, type Store } from "@mobilecoin-ts/sdk";
+import { SdkError } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -9,7 +9,9 @@ import { submitTransaction } from "../engine/payments/submit-transaction.ts";
 import type { ServiceOrder } from "../model/engine.ts";
 import { printableAddress } from "../model/shapes.ts";
 import { openGuarded } from "../operations/startup/open-guarded.ts";
+import type { Connection } from "../storage/database/program.ts";
 import { eventually } from "../testing/eventually.ts";
+import { copyDatabase, memoryDatabase } from "../testing/test-database.ts";
 import {
   createLocalBareSigner,
   FEE,
@@ -40,8 +42,8 @@ beforeEach(() => {
   network.fund(accountKey.defaultSubaddress, [10n * MOB, 10n * MOB, 10n * MOB]);
 });
 
-async function openService(store: Store = memoryStore(), syncStall?: () => object | undefined) {
-  const engine = await testEngine({ network, signerFor: createLocalBareSigner, store, syncStall });
+async function openService(database: Connection = memoryDatabase(), syncStall?: () => object | undefined) {
+  const engine = await testEngine({ network, signerFor: createLocalBareSigner, database, syncStall });
   const guarded = await openGuarded({ engine, apiKey: "operator" });
   const { guard } = guarded;
   const close = async () => {
@@ -70,25 +72,17 @@ async function openService(store: Store = memoryStore(), syncStall?: () => objec
     restricted: async (settings: Partial<ApiKeySettings>) => accountOf(await newKey(settings)),
     approveLast: () => guard.decide(operator, guard.log.approvals.at(-1)!.id, true),
     refuseLast: () => guard.decide(operator, guard.log.approvals.at(-1)!.id, false),
-    paid: (logId: string) => eventually(() => expect(engine.transactionLog(logId).status).toBe("succeeded")),
+    paid: (logId: string) =>
+      eventually(async () => expect((await engine.reads.transactionLog(logId)).status).toBe("succeeded")),
   };
-}
-
-async function copyOf(store: Store): Promise<Store> {
-  const copy = memoryStore();
-  for (const name of await store.names("")) {
-    const record = await store.get(name);
-    await copy.update(name, () => record);
-  }
-  return copy;
 }
 
 describe("daily limits", () => {
   const exceeded = { code: "LimitExceeded" };
 
   test("include the fee, hold across a restart, and release a payment that expired", async () => {
-    const store = memoryStore();
-    const first = await openService(store);
+    const database = memoryDatabase();
+    const first = await openService(database);
     const secret = await first.newKey({ dailyLimits: limit(5n * MOB + 2n * FEE) });
     const account = await first.accountOf(secret);
     await expect(account.pay(order(5n * MOB + 2n * FEE))).rejects.toMatchObject(exceeded);
@@ -99,11 +93,13 @@ describe("daily limits", () => {
     const { log } = await account.build(order(MOB, { tombstoneBlock: 5n }));
     await first.close();
 
-    const second = await openService(store);
+    const second = await openService(database);
     const again = await second.accountOf(secret);
     await expect(again.pay(order(1n))).rejects.toMatchObject(exceeded);
     for (let block = 0; block < 5; block++) network.fund(customer, [1n]);
-    await eventually(() => expect(second.engine.transactionLog(log.id).status).toBe("failed"));
+    await eventually(async () =>
+      expect((await second.engine.reads.transactionLog(log.id)).status).toBe("failed"),
+    );
     await expect(again.pay(order(MOB))).resolves.toBeDefined();
   });
 
@@ -134,14 +130,16 @@ describe("daily limits", () => {
     network.fate = "appended";
     await network.propose(network.proposed[0]!);
     expect(await calls).toMatchObject([{ reason: exceeded }, { reason: exceeded }]);
-    expect(service.engine.transactionLogs().map(({ id }) => id)).toEqual([pending.id]);
+    expect((await Array.fromAsync(service.engine.reads.transactionLogs())).map(({ id }) => id)).toEqual([
+      pending.id,
+    ]);
   });
 
   test("count payments that a restored backup does not know of", async () => {
-    const store = memoryStore();
-    const original = await openService(store);
+    const database = memoryDatabase();
+    const original = await openService(database);
     const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
-    const backup = await copyOf(store);
+    const backup = await copyDatabase(database);
     const withdrawal = order(4n * MOB, { idempotencyKey: "1" });
     await original.paid((await (await original.accountOf(secret)).pay(withdrawal)).id);
     await original.close();
@@ -268,7 +266,7 @@ describe("a payment", () => {
 
   test("cannot name inputs of another subaddress than spend_subaddress", async () => {
     const { account } = await openService();
-    const inputs = [account.txos()[0]!.id];
+    const inputs = [(await Array.fromAsync(service.engine.reads.txos(account.id)))[0]!.id];
     await expect(account.pay(order(MOB, { inputs, spendSubaddress: 1n }))).rejects.toMatchObject({
       code: "InvalidArgument",
     });
@@ -315,13 +313,13 @@ describe("a restricted key", () => {
   });
 
   test("cannot use an approval again after a restore", async () => {
-    const store = memoryStore();
-    const original = await openService(store);
+    const database = memoryDatabase();
+    const original = await openService(database);
     const secret = await original.newKey({ approvalAbove: limit(MOB) });
     const pay = async (service: typeof original) => (await service.accountOf(secret)).pay(order(2n * MOB));
     await expect(pay(original)).rejects.toMatchObject({ code: "ApprovalNeeded" });
     await original.approveLast();
-    const backup = await copyOf(store);
+    const backup = await copyDatabase(database);
     await original.paid((await pay(original)).id);
     await original.close();
     await expect(pay(await openService(backup))).rejects.toMatchObject({ code: "ApprovalNeeded" });
@@ -368,10 +366,10 @@ describe("after a restore, a daily limit", () => {
 
   /** Returns a backup, and a key whose limit of 5 MOB was mostly used after the backup was taken. */
   async function backupBeforePayment() {
-    const store = memoryStore();
-    const original = await openService(store);
+    const database = memoryDatabase();
+    const original = await openService(database);
     const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
-    const backup = await copyOf(store);
+    const backup = await copyDatabase(database);
     const before = await network.networkState();
     await original.paid((await (await original.accountOf(secret)).pay(order(4n * MOB))).id);
     await original.close();
@@ -386,7 +384,7 @@ describe("after a restore, a daily limit", () => {
     const { backup, secret, before } = await backupBeforePayment();
     const wrong = vi.spyOn(network, "networkState");
     wrong.mockResolvedValue({ ...before, blockCount: before.blockCount + excess });
-    const engine = await testEngine({ network, signerFor: createLocalBareSigner, store: backup });
+    const engine = await testEngine({ network, signerFor: createLocalBareSigner, database: backup });
     const guarded = await openGuarded({ engine, apiKey: "operator" });
     const pay = async (value: bigint) => {
       const admitted = await guarded.guard.admit({ caller: { apiKey: secret }, method: "", scope: "read" });
@@ -425,10 +423,10 @@ describe("after a restore, a daily limit", () => {
   });
 
   test("counts spending from an address that is assigned again later", async () => {
-    const store = memoryStore();
-    const original = await openService(store);
+    const database = memoryDatabase();
+    const original = await openService(database);
     const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
-    const backup = await copyOf(store);
+    const backup = await copyDatabase(database);
     const { address, subaddressIndex: spendSubaddress } = await original.account.assignAddress();
     network.fund(address, [9n * MOB]);
     await original.paid(
@@ -446,12 +444,12 @@ describe("after a restore, a daily limit", () => {
   test.each(["before the backup", "after it, and the operator submits it again"])(
     "counts a transaction that was built %s",
     async (when) => {
-      const store = memoryStore();
-      const original = await openService(store);
+      const database = memoryDatabase();
+      const original = await openService(database);
       const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
-      const early = await copyOf(store);
+      const early = await copyDatabase(database);
       const { tx, log, outputs: payees } = await original.account.build(order(4n * MOB));
-      const backup = when === "before the backup" ? await copyOf(store) : early;
+      const backup = when === "before the backup" ? await copyDatabase(database) : early;
       await original.paid((await (await original.accountOf(secret)).submit(log.id)).id);
       await original.close();
 
@@ -462,10 +460,10 @@ describe("after a restore, a daily limit", () => {
   );
 
   test("that was set after the backup counts what was spent since", async () => {
-    const store = memoryStore();
-    const original = await openService(store);
+    const database = memoryDatabase();
+    const original = await openService(database);
     await original.paid((await original.account.pay(order(1n))).id);
-    const backup = await copyOf(store);
+    const backup = await copyDatabase(database);
     await original.paid((await original.account.pay(order(4n * MOB))).id);
     await original.close();
 
@@ -474,10 +472,10 @@ describe("after a restore, a daily limit", () => {
   });
 
   test("does not mistake a deposit in the block of a withdrawal for its change", async () => {
-    const store = memoryStore();
-    const original = await openService(store);
+    const database = memoryDatabase();
+    const original = await openService(database);
     const secret = await original.newKey({ dailyLimits: limit(5n * MOB) });
-    const backup = await copyOf(store);
+    const backup = await copyDatabase(database);
     const { tx } = await original.account.build(order(4n * MOB));
     await original.close();
     const elsewhere = ledgerOfStrangers(0);
@@ -490,11 +488,11 @@ describe("after a restore, a daily limit", () => {
 });
 
 test("a log is corrected after a restore even if the ledger is unreadable at first", async () => {
-  const store = memoryStore();
-  const original = await openService(store);
+  const database = memoryDatabase();
+  const original = await openService(database);
   const withdrawal = order(MOB, { idempotencyKey: "1" });
   const { log } = await original.account.build(withdrawal);
-  const backup = await copyOf(store);
+  const backup = await copyDatabase(database);
   await original.paid((await original.account.pay({ ...withdrawal, fee: mob(2n * FEE) })).id);
   await original.close();
   const block = vi
@@ -506,13 +504,15 @@ test("a log is corrected after a restore even if the ledger is unreadable at fir
 });
 
 test("a log that is failed in a backup succeeds if a later retry paid it", async () => {
-  const store = memoryStore();
-  const original = await openService(store);
+  const database = memoryDatabase();
+  const original = await openService(database);
   const withdrawal = order(MOB, { idempotencyKey: "1" });
   const { log } = await original.account.build({ ...withdrawal, tombstoneBlock: 3n });
   network.append([]);
-  await eventually(() => expect(original.engine.transactionLog(log.id).status).toBe("failed"));
-  const backup = await copyOf(store);
+  await eventually(async () =>
+    expect((await original.engine.reads.transactionLog(log.id)).status).toBe("failed"),
+  );
+  const backup = await copyDatabase(database);
   await original.paid((await original.account.pay(withdrawal)).id);
   await original.close();
 
@@ -549,7 +549,7 @@ test.each<[string, Partial<ApiKeySettings> | undefined, string]>([
   network.fate = "appended";
   await network.propose(network.proposed[0]!);
   expect(await waiting).toMatchObject([{ reason: { code } }]);
-  expect(service.engine.transactionLogs()).toHaveLength(1);
+  expect(await Array.fromAsync(service.engine.reads.transactionLogs())).toHaveLength(1);
 });
 
 test.each(["here", "elsewhere"])(
@@ -564,9 +564,13 @@ test.each(["here", "elsewhere"])(
     });
     await (where === "here" ? restored : before).account.pay({ ...withdrawal, fee: mob(2n * FEE) });
     const isOpen = ({ status }: { status: string }) => status === "signed" || status === "pending";
-    await eventually(() => expect(restored.engine.transactionLogs().filter(isOpen)).toEqual([]));
-    expect(restored.engine.transactionLog(log.id).status).toBe("succeeded");
-    expect(restored.engine.transactionLogs()).toMatchObject([{ status: "succeeded" }]);
+    await eventually(async () =>
+      expect((await Array.fromAsync(restored.engine.reads.transactionLogs())).filter(isOpen)).toEqual([]),
+    );
+    expect((await restored.engine.reads.transactionLog(log.id)).status).toBe("succeeded");
+    expect(await Array.fromAsync(restored.engine.reads.transactionLogs())).toMatchObject([
+      { status: "succeeded" },
+    ]);
     await expect(submitTransaction(restored.engine, { tx: tx!, payees })).rejects.toMatchObject({
       code: "TransactionSuperseded",
     });
@@ -585,12 +589,16 @@ test("a log is not failed while a saved proposal with the same payee output can 
   await expect
     .poll(() => restored.engine.reads.findPaymentLog(log.accountId, "1"))
     .toMatchObject({ status: "failed" });
-  expect(restored.engine.transactionLogs(own)).toMatchObject([{ status: "pending" }]);
-  expect(restored.engine.transactionLog(log.id).status).toBe("pending");
+  expect(await Array.fromAsync(restored.engine.reads.transactionLogs(own))).toMatchObject([
+    { status: "pending" },
+  ]);
+  expect((await restored.engine.reads.transactionLog(log.id)).status).toBe("pending");
   expect(await submitTransaction(restored.engine, { tx: tx!, payees })).toMatchObject({ id: log.id });
   network.append(tx!.prefix.outputs, keyImagesOf(tx!.signature));
   await restored.paid(log.id);
-  expect(restored.engine.transactionLogs()).toMatchObject([{ id: log.id, status: "succeeded" }]);
+  expect(await Array.fromAsync(restored.engine.reads.transactionLogs())).toMatchObject([
+    { id: log.id, status: "succeeded" },
+  ]);
 });
 
 test("submitting a transaction never sends a later build with the same idempotency key", async () => {
@@ -647,8 +655,8 @@ describe("rejecting the approval of a rebuild", () => {
     { name: "with an idempotency key", more: { idempotencyKey: "1" }, restarts: false },
     { name: "without an idempotency key, after a restart", more: {}, restarts: true },
   ])("stops a pending payment $name", async ({ more, restarts }) => {
-    const store = memoryStore();
-    let service = await openService(store);
+    const database = memoryDatabase();
+    let service = await openService(database);
     const account = await service.restricted({ approvalAbove: limit(MOB) });
     await expect(account.pay(order(2n * MOB, more))).rejects.toMatchObject(needed);
     await service.approveLast();
@@ -658,7 +666,7 @@ describe("rejecting the approval of a rebuild", () => {
     await eventually(() => expect(service.guard.log.approvals).toHaveLength(2));
     if (restarts) {
       await service.close();
-      service = await openService(store);
+      service = await openService(database);
     }
     await service.refuseLast();
     const stopped = { status: "pending", isCancelRequested: true };
@@ -667,7 +675,7 @@ describe("rejecting the approval of a rebuild", () => {
     await service.close();
     network.minimumFees = limit(FEE);
     network.fate = "appended";
-    const reopened = await openService(store);
+    const reopened = await openService(database);
     await eventually(async () =>
       expect(await reopened.account.cancel(idempotencyKey, { isFinal: true })).toMatchObject({
         isCancelled: true,
@@ -683,7 +691,7 @@ describe("rejecting the approval of a rebuild", () => {
     await approveLast();
     const { log } = await account.build({ ...request, tombstoneBlock: 5n });
     for (let block = 0; block < 5; block++) network.fund(customer, [1n]);
-    await eventually(() => expect(engine.transactionLog(log.id).status).toBe("failed"));
+    await eventually(async () => expect((await engine.reads.transactionLog(log.id)).status).toBe("failed"));
     await expect(account.pay({ ...request, fee: mob(2n * FEE) })).rejects.toMatchObject(needed);
     await refuseLast();
     await expect(account.pay(request)).rejects.toMatchObject({ code: "ApprovalRefused" });

@@ -6,7 +6,6 @@
 import type { PaymentAccess } from "@mobilecoin-ts/sdk";
 import { cancellationIdOf, isInvoiceIndex, markStopped } from "@mobilecoin-ts/sdk/internal";
 import { generatedKey, keyOfTransaction } from "../engine/indexing/payment-ids.ts";
-import { forwardAccountLists, forwardEngineLists } from "../engine/views/sync-lists.ts";
 import type { ServiceAccount, ServiceOrder, TransactionLog, WalletEngine } from "../model/engine.ts";
 import { WalletServiceError } from "../model/error.ts";
 import { hasPayoutRules, requireUnrestricted } from "./api-key.ts";
@@ -31,7 +30,6 @@ export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Pa
     return view;
   };
   return {
-    ...forwardEngineLists(engine),
     reads: engine.reads,
     invoices: engine.invoices,
     audit: engine.audit,
@@ -97,7 +95,6 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
   const { engine, guard, payer } = context;
   const { id, kind, isManagedByHardwareWallet, keyDerivationVersion, mainAddress, hasFog } = account;
   return {
-    ...forwardAccountLists(account),
     id,
     kind,
     isManagedByHardwareWallet,

@@ -2,14 +2,7 @@ import { type Clock, createSteadyClock, wallClock } from "@mobilecoin-ts/runtime
 import { type Logger, RateLimiter, silentLogger } from "@mobilecoin-ts/service";
 import type { WalletEngine } from "../model/engine.ts";
 import { WalletServiceError } from "../model/error.ts";
-import {
-  type ApiKey,
-  type ApiKeySettings,
-  dependsOnHistory,
-  hasPayoutRules,
-  requireUnrestricted,
-  type Scope,
-} from "./api-key.ts";
+import { type ApiKey, type ApiKeySettings, dependsOnHistory, hasPayoutRules, type Scope } from "./api-key.ts";
 import { ANONYMOUS, ApiKeys, type NewApiKey, OPERATOR } from "./api-keys.ts";
 import type { Approval } from "./approval.ts";
 import { AuditLog } from "./audit-log.ts";
@@ -157,20 +150,6 @@ export class Guard implements Disposable {
       "Forbidden",
       `API key ${key.id} may not call ${method}, which requires ${needs}`,
     );
-  }
-
-  /**
-   * Authorizes a call in the same way as `identify`. It is intended for an API that moves funds without using the
-   * engine that `admit` returns, so keys with payout rules are limited to read access. Throws the same
-   * `WalletServiceError`s as `admit`.
-   *
-   * @deprecated Use `admit`, which returns an engine that enforces the key's rules.
-   */
-  async admitOwner(call: GuardedCall): Promise<ApiKey> {
-    const key = await this.identify(call);
-    if (call.scope !== "read") requireUnrestricted(key, `call ${call.method}`);
-    await this.#logCall(key, call);
-    return key;
   }
 
   async #logCall({ id }: ApiKey, { method, scope, pollId }: GuardedCall): Promise<void> {

@@ -29,7 +29,6 @@ import type {
 } from "./payments.ts";
 import type { AssignedAddress, AuditEntries, WalletReads } from "./reads.ts";
 import type { RecoveryProgress, SyncStatus } from "./sync.ts";
-import type { AccountLists, EngineLists } from "./sync-list-types.ts";
 import type { TokenBalance, Txo } from "./txos.ts";
 
 export type * from "./deposits.ts";
@@ -47,7 +46,7 @@ export type * from "./txos.ts";
  *
  * Any method can throw a `WalletServiceError`. Payment methods also throw the same `SdkError`s as `OpenWallet.pay`.
  */
-export interface WalletEngine extends EngineLists, AsyncDisposable {
+export interface WalletEngine extends AsyncDisposable {
   readonly heights: EngineHeights;
   /** Whether balances and the deposit feed are current. */
   readonly syncStatus: SyncStatus;
@@ -259,7 +258,7 @@ export interface AccountSecrets {
   readonly viewAccountKey: ViewAccountKey;
 }
 
-export interface ServiceAccount extends AccountLists {
+export interface ServiceAccount {
   readonly id: string;
   readonly name: string;
   readonly kind: "full" | "viewOnly";

@@ -45,8 +45,8 @@ export async function writeFullServiceDatabase(path: string, engine: WalletEngin
     database.prepare(`INSERT OR IGNORE INTO ${table} VALUES (${placeholders})`).run(...row);
   };
   for (const account of engine.accounts) {
-    insertAccount(insert, account);
-    for (const log of engine.transactionLogs({ accountId: account.id })) {
+    await insertAccount(insert, engine.reads, account);
+    for await (const log of engine.reads.transactionLogs({ accountId: account.id })) {
       const tx = (await engine.transaction(log.id))!;
       const { value, tokenId } = log.fee;
       insert(
@@ -83,10 +83,11 @@ export async function writeFullServiceDatabase(path: string, engine: WalletEngin
   database.close();
 }
 
-function insertAccount(
+async function insertAccount(
   insert: (table: string, ...values: readonly (string | number | bigint | Uint8Array | undefined)[]) => void,
+  reads: WalletEngine["reads"],
   account: ServiceAccount,
-): void {
+): Promise<void> {
   const { id, name, firstBlockIndex, nextBlockIndex, keyDerivationVersion } = account;
   const { mnemonic, rootEntropy, accountKey, viewAccountKey } = account.secrets();
   const keys = accountKey === undefined ? encodeViewAccountKey(viewAccountKey) : encodeAccountKey(accountKey);
@@ -94,11 +95,11 @@ function insertAccount(
   const blocks = [firstBlockIndex, nextBlockIndex] as const;
   const flags = [accountKey === undefined, false, account.isManagedByHardwareWallet].map(Number);
   insert("accounts", id, keys, entropy, keyDerivationVersion, ...blocks, name, ...flags);
-  for (const { address, subaddressIndex, comment } of account.addresses()) {
+  for await (const { address, subaddressIndex, comment } of reads.addresses(account.id)) {
     const code = subaddressIndex === CHANGE_SUBADDRESS ? `change of ${id}` : codeOf(address);
     insert("assigned_subaddresses", code, id, subaddressIndex, comment);
   }
-  for (const txo of account.txos()) {
+  for await (const txo of reads.txos(account.id)) {
     if (txo.receivedBlockIndex === undefined) continue;
     const { amount, txOut, subaddressIndex, receivedBlockIndex, spentBlockIndex } = txo;
     const indices = [subaddressIndex, receivedBlockIndex, spentBlockIndex] as const;

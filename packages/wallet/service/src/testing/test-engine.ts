@@ -1,11 +1,12 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { localSigner } from "@mobilecoin-ts/sdk/internal";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
-import { type EngineOptions, openEngine } from "../engine/open-engine.ts";
+import { type EngineOptions, openEngineOn } from "../engine/open-engine.ts";
 import type { WalletEngine } from "../model/engine.ts";
+import type { Connection } from "../storage/database/program.ts";
 import { bareSigner } from "./bare-signer.ts";
+import { memoryDatabase } from "./test-database.ts";
 import type { VerifiedView } from "./verified-view.ts";
 
 /** The minimum MOB fee of the in-memory ledger. */
@@ -28,7 +29,11 @@ export function createLocalBareSigner(account: AccountKey) {
   return Object.assign(createInlineSigner(account), bareSigner(account));
 }
 
-type TestOptions<Network> = Partial<Omit<EngineOptions, "network">> & { readonly network: Network };
+type TestOptions<Network> = Partial<Omit<EngineOptions, "network">> & {
+  readonly network: Network;
+  /** Defaults to a new database. */
+  readonly database?: Connection;
+};
 
 /** Opens a test engine on the SDK's in-memory ledger. */
 export function testEngine(options: TestOptions<MemoryLedger>): Promise<WalletEngine> {
@@ -40,9 +45,14 @@ export function verifyingEngine(options: TestOptions<VerifiedView>): Promise<Wal
   return openWithDefaults({ clock: hurriedClock, ...options });
 }
 
-function openWithDefaults(options: TestOptions<EngineOptions["network"]>): Promise<WalletEngine> {
-  return openEngine({
-    ...{ store: memoryStore(), passphrase: "correct horse", pollInterval: 5, scryptCostLog2: 4 },
+function openWithDefaults({
+  database = memoryDatabase(),
+  ...options
+}: TestOptions<EngineOptions["network"]>): Promise<WalletEngine> {
+  return openEngineOn(database, {
+    passphrase: "correct horse",
+    pollInterval: 5,
+    scryptCostLog2: 4,
     signerFor: createInlineSigner,
     ...options,
   });

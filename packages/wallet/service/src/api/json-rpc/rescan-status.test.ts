@@ -1,11 +1,11 @@
 import { setImmediate } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { AccountWallet } from "../../engine/wallet/account-wallet.ts";
 import { ApiClient } from "../../testing/api-client.ts";
 import { keyImagesFor } from "../../testing/bare-signer.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { openV1Wallet } from "../../testing/v1-wallet.ts";
 
@@ -64,7 +64,7 @@ test.each([
 );
 
 test("a restarted rescan reports no status until the ledger's height is known", async () => {
-  const options = { network: ledgerOfStrangers(1), store: memoryStore() };
+  const options = { network: ledgerOfStrangers(1), database: memoryDatabase() };
   vi.spyOn(options.network, "networkState").mockRejectedValue(new Error("the node is down"));
   const first = await testEngine(options);
   const account = await first.importAccount({ accountKey: AccountKey.random() });

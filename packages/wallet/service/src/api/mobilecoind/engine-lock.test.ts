@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { expect, test } from "vitest";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { testEngine } from "../../testing/test-engine.ts";
 import { accountKeyToApi } from "../shared/proposals/api-messages.ts";
 import { EngineLock } from "./engine-lock.ts";
@@ -10,9 +10,9 @@ import { Mobilecoind } from "./mobilecoind.ts";
 test("clients set the password, and supply it after each start", async () => {
   const network = new MemoryLedger();
   network.fund(AccountKey.random().defaultSubaddress, [1n]);
-  const store = memoryStore();
+  const database = memoryDatabase();
   const start = () => {
-    const lock = new EngineLock({ open: (passphrase) => testEngine({ network, store, passphrase }) });
+    const lock = new EngineLock({ open: (passphrase) => testEngine({ network, database, passphrase }) });
     return { lock, client: new Mobilecoind({ engine: lock, chainId: "local" }).client };
   };
   const none = new Uint8Array();

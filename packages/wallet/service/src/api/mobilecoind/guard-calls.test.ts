@@ -63,7 +63,9 @@ test("a payment from a subaddress to itself is not a deposit, but a sweep to the
   await client.sendPayment({ ...sender, outlayList: outlays(15n * MOB, shop.subaddress(2n)) });
   await client.sendPayment({ ...sender, outlayList: outlays(MOB, shop.defaultSubaddress) });
   await synced(engine, network);
-  expect(engine.deposits().slice(2)).toMatchObject([{ subaddressIndex: 0n, amount: { value: MOB } }]);
+  expect((await engine.reads.deposits()).slice(2)).toMatchObject([
+    { subaddressIndex: 0n, amount: { value: MOB } },
+  ]);
 });
 
 test("an idempotency key in the metadata is rejected, not ignored", async () => {
@@ -98,9 +100,11 @@ test("payments with tx_private_key use different inputs, and a repeated one is n
     outlayList: outlays(MOB).map((outlay) => ({ ...outlay, txPrivateKey: new Uint8Array(32).fill(byte) })),
   }));
   await Promise.all(payments.map((payment) => client.sendPayment(payment)));
-  await eventually(() => expect(engine.transactionLogs({ status: "succeeded" })).toHaveLength(2));
+  await eventually(async () =>
+    expect(await Array.fromAsync(engine.reads.transactionLogs({ status: "succeeded" }))).toHaveLength(2),
+  );
   await expect(client.sendPayment(payments[0]!)).rejects.toThrow("do not pay it again");
-  expect(engine.transactionLogs()).toHaveLength(2);
+  expect(await Array.fromAsync(engine.reads.transactionLogs())).toHaveLength(2);
 });
 
 test("funds that cover a payment only in more than 16 outputs are reported as fragmented", async () => {
@@ -121,7 +125,11 @@ test("a retry with tx_private_key after a rejection is logged and counted once",
   network.fates.push("rejected");
   await expect(client.sendPayment({ ...sender, outlayList })).rejects.toThrow("InvalidRangeProof");
   await client.sendPayment({ ...sender, outlayList });
-  await vi.waitFor(() => expect(engine.transactionLogs()).toMatchObject([{ status: "succeeded" }]), 5_000);
+  await vi.waitFor(
+    async () =>
+      expect(await Array.fromAsync(engine.reads.transactionLogs())).toMatchObject([{ status: "succeeded" }]),
+    5_000,
+  );
   expect(engine.accounts[0]?.balances().get(0n)?.secreted).toBe(MOB);
 });
 

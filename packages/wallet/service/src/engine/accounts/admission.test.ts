@@ -32,7 +32,7 @@ test("importing again from an earlier block appends the earlier deposits", async
   const account = await engine.importAccount({ accountKey }, { firstBlockIndex: 1n });
   await synced(engine, network);
   expect(account.balances().get(0n)?.unspent).toBe(3n);
-  expect(engine.deposits(cursor)).toMatchObject([{ amount: { value: 1n } }]);
+  expect(await engine.reads.deposits(cursor)).toMatchObject([{ amount: { value: 1n } }]);
 });
 
 test("with verified blocks, the error for a mnemonic without Fog shows the settings that keep the account's id", async () => {

@@ -2,10 +2,10 @@
 
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { assert, expect, onTestFinished, test, vi } from "vitest";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { ManagedAccount } from "./managed-account.ts";
 
@@ -19,7 +19,7 @@ async function openShop(budget?: bigint) {
   let sleeps = 0;
   const options = {
     network,
-    store: memoryStore(),
+    database: memoryDatabase(),
     invoiceMoves: budget === undefined ? undefined : { dailyFees: new Map([[0n, budget]]) },
     logger: Object.assign(Object.create(silentLogger), { warn }),
     clock: {

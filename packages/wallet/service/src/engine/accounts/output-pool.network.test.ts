@@ -1,8 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet, type Quote } from "@mobilecoin-ts/sdk";
+import { openWallet, type Quote } from "@mobilecoin-ts/sdk";
 import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { eventually } from "../../testing/eventually.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import {
   createLocalBareSigner,
   FEE,
@@ -93,9 +94,9 @@ describe("with 400 MOB and a pool of 24", () => {
   async function fill(options: Pick<EngineOptions, "merging"> = {}) {
     const network = ledgerOfStrangers(200);
     const accountKey = AccountKey.random();
-    const store = memoryStore();
+    const database = memoryDatabase();
     network.fund(accountKey.defaultSubaddress, [400n * MOB]);
-    let engine = await testEngine({ network, signerFor: createLocalBareSigner, store, pool, ...options });
+    let engine = await testEngine({ network, signerFor: createLocalBareSigner, database, pool, ...options });
     onTestFinished(() => engine.close());
     const { id } = await engine.importAccount({ accountKey });
     const listUnspent = () => Array.fromAsync(engine.reads.txos(id, { status: "unspent" }));
@@ -109,7 +110,7 @@ describe("with 400 MOB and a pool of 24", () => {
       async restart() {
         await synced(engine, network);
         await engine.close();
-        engine = await testEngine({ network, signerFor: createLocalBareSigner, store, pool, ...options });
+        engine = await testEngine({ network, signerFor: createLocalBareSigner, database, pool, ...options });
         network.append([]);
         await synced(engine, network);
       },

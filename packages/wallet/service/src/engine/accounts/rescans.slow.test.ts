@@ -1,11 +1,11 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { LocalRingSigner, signUnsignedTx, syncTxos } from "@mobilecoin-ts/transaction/offline";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { eventually } from "../../testing/eventually.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { StoredKeyImages } from "../wallet/stored-key-images.ts";
 
@@ -19,8 +19,8 @@ const CHANGE = 4n * MOB - FEE;
 async function setUp(kind: "full" | "viewOnly", network = ledgerOfStrangers()) {
   network.fund(owner.defaultSubaddress, [5n * MOB]);
   network.fate = "forgotten";
-  const store = memoryStore();
-  const engine = await testEngine({ network, store });
+  const database = memoryDatabase();
+  const engine = await testEngine({ network, database });
   onTestFinished(() => engine.close());
   const account = await engine.importAccount(
     kind === "full" ? { accountKey: owner } : { viewAccountKey: owner.viewAccountKey() },
@@ -28,7 +28,7 @@ async function setUp(kind: "full" | "viewOnly", network = ledgerOfStrangers()) {
   await inStep(engine, network);
   return {
     network,
-    store,
+    database,
     engine,
     account,
     balance: () => account.balances().get(0n),
@@ -53,11 +53,13 @@ test.each(["full", "viewOnly"] as const)("a %s account's input is pending after 
   const { id, inputs } = await account.submit((await sign()).log.id);
   await resync();
   expect(balance()).toMatchObject({ pending: 5n * MOB, unspent: 0n, maxSpendable: 0n });
-  expect(account.txos({ status: "pending", receivedOnly: true })).toHaveLength(1);
-  expect(engine.transactionLog(id).inputs).toEqual(inputs);
+  expect(
+    await Array.fromAsync(engine.reads.txos(account.id, { status: "pending", receivedOnly: true })),
+  ).toHaveLength(1);
+  expect((await engine.reads.transactionLog(id)).inputs).toEqual(inputs);
 
   for (let i = 0; i < 20; i++) network.append([]);
-  await eventually(() => expect(engine.transactionLog(id).status).toBe("failed"));
+  await eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("failed"));
   expect(balance()).toMatchObject({ pending: 0n, unspent: 5n * MOB });
 });
 
@@ -65,7 +67,7 @@ test("the input of a landed transaction stays spent after every resync", async (
   const { network, engine, account, balance, sign, resync } = await setUp("viewOnly");
   network.fate = "appended";
   const { id } = await account.submit((await sign()).log.id);
-  await eventually(() => expect(engine.transactionLog(id).status).toBe("succeeded"));
+  await eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("succeeded"));
   for (let round = 0; round < 2; round++) {
     await resync();
     expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE, unspent: 0n, pending: 0n });
@@ -76,7 +78,7 @@ test("a spent input is not counted while a resync has yet to apply its key image
   const { network, engine, account, balance, sign } = await setUp("viewOnly");
   network.fate = "appended";
   const { id } = await account.submit((await sign()).log.id);
-  await eventually(() => expect(engine.transactionLog(id).status).toBe("succeeded"));
+  await eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("succeeded"));
   const released = Promise.withResolvers<void>();
   const { apply } = StoredKeyImages.prototype;
   const held = vi.spyOn(StoredKeyImages.prototype, "apply");
@@ -86,7 +88,9 @@ test("a spent input is not counted while a resync has yet to apply its key image
     return released.promise.then(() => apply.call(this, signal));
   });
   try {
-    await eventually(() => expect(account.txos({ receivedOnly: true })).toHaveLength(2));
+    await eventually(async () =>
+      expect(await Array.fromAsync(engine.reads.txos(account.id, { receivedOnly: true }))).toHaveLength(2),
+    );
     expect(balance()).toMatchObject({ unverified: CHANGE, unspent: 0n, pending: 0n });
   } finally {
     released.resolve();
@@ -100,21 +104,21 @@ test("the input of a transaction that was submitted elsewhere is unverified afte
   await network.propose(
     signUnsignedTx(unsigned!, { signer: new LocalRingSigner(owner), random: systemRandom }),
   );
-  await eventually(() => expect(engine.transactionLog(log.id).status).toBe("succeeded"));
+  await eventually(async () => expect((await engine.reads.transactionLog(log.id)).status).toBe("succeeded"));
   await resync();
   expect(balance()).toMatchObject({ unverified: 5n * MOB + CHANGE });
   expect(account.unsyncedTxos()).toHaveLength(2);
 });
 
 test("a restart during a resync keeps the input of a landed transaction spent", async () => {
-  const { network, store, engine, account, sign } = await setUp("viewOnly");
+  const { network, database, engine, account, sign } = await setUp("viewOnly");
   network.fate = "appended";
   const { id } = await account.submit((await sign()).log.id);
-  await eventually(() => expect(engine.transactionLog(id).status).toBe("succeeded"));
+  await eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("succeeded"));
   await account.resync();
   await engine.close();
 
-  await using restarted = await testEngine({ network, store });
+  await using restarted = await testEngine({ network, database });
   await inStep(restarted, network);
   expect(restarted.account(account.id).balances().get(0n)).toMatchObject({
     spent: 5n * MOB,
@@ -140,18 +144,20 @@ test("a resync discards imported key images, and gives none to an output that is
   const { network, engine, account, balance, resync, supplyKeyImages } = await setUp("viewOnly", ledger);
   await supplyKeyImages();
   // Rings are sorted by public key, so the account's other outputs precede the input.
-  const [input] = account.txos().toSorted((a, b) => compareBytes(b.txOut.publicKey, a.txOut.publicKey));
+  const [input] = (await Array.fromAsync(engine.reads.txos(account.id))).toSorted((a, b) =>
+    compareBytes(b.txOut.publicKey, a.txOut.publicKey),
+  );
   const { log, unsigned } = await account.build({ payees, isUnsigned: true, inputs: [input!.id] });
   const tx = signUnsignedTx(unsigned!, { signer: new LocalRingSigner(owner), random: systemRandom });
   network.fate = "appended";
   await account.submit(log.id, { tx });
-  await eventually(() => expect(engine.transactionLog(log.id).status).toBe("succeeded"));
+  await eventually(async () => expect((await engine.reads.transactionLog(log.id)).status).toBe("succeeded"));
 
   await resync();
   expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE + 20n * MOB, unspent: 0n });
-  expect(account.txos().filter(({ keyImage }) => keyImage !== undefined)).toMatchObject([
-    { id: input!.id, keyImage: keyImagesOf(tx.signature)[0] },
-  ]);
+  expect(
+    (await Array.fromAsync(engine.reads.txos(account.id))).filter(({ keyImage }) => keyImage !== undefined),
+  ).toMatchObject([{ id: input!.id, keyImage: keyImagesOf(tx.signature)[0] }]);
 });
 
 test("a resync preserves the logged inputs of a signed transaction", async () => {

@@ -1,35 +1,36 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { beforeEach, expect, test } from "vitest";
 import { depositSource } from "../../api/rest/feeds/deposit-source.ts";
 import { startingCursor } from "../../api/rest/feeds/starting-cursor.ts";
 import type { DepositCursor, WalletEngine } from "../../model/engine.ts";
+import type { Connection } from "../../storage/database/program.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 
 const exchange = AccountKey.random();
 const other = AccountKey.random();
 
 let network: MemoryLedger;
-let store: Store;
+let database: Connection;
 /** A reader that stores its cursor and records the amounts that it has seen. */
 let seen: bigint[];
 let cursor: DepositCursor | undefined;
 
 beforeEach(() => {
   network = ledgerOfStrangers();
-  store = memoryStore();
+  database = memoryDatabase();
   seen = [];
   cursor = undefined;
 });
 
-const open = () => testEngine({ network, store });
+const open = () => testEngine({ network, database });
 
 /** Reads until this many deposits have been seen. */
 async function readOn(engine: WalletEngine, count: number): Promise<void> {
   while (seen.length < count) {
     await engine.nextDeposit(cursor, AbortSignal.timeout(5_000));
-    for (const deposit of engine.deposits(cursor, 2)) {
+    for (const deposit of await engine.reads.deposits(cursor, 2)) {
       seen.push(deposit.amount.value);
       cursor = deposit.cursor;
     }
@@ -54,7 +55,11 @@ test("lists each deposit once and in ledger order, across restarts and rescans",
   await readOn(engine, 5);
   expect((await account.assignAddress("late")).subaddressIndex).toBe(4n);
   await readOn(engine, 6);
-  expect(engine.deposits().at(-1)).toMatchObject({ comment: "late", subaddressIndex: 4n, blockIndex: 4n });
+  expect((await engine.reads.deposits()).at(-1)).toMatchObject({
+    comment: "late",
+    subaddressIndex: 4n,
+    blockIndex: 4n,
+  });
   await Promise.all([account.resync(), second.resync()]);
   network.fund(exchange.subaddress(2n), [7n]);
   await readOn(engine, 7);
@@ -64,17 +69,15 @@ test("lists each deposit once and in ledger order, across restarts and rescans",
   await using again = await open();
   await readOn(again, 8);
   expect(seen).toEqual([1n, 2n, 3n, 4n, 6n, 5n, 7n, 8n]);
-  expect(again.deposits()).toHaveLength(8);
-  expect(() => again.deposits("7-0000000000000000")).toThrow(
-    expect.objectContaining({ code: "UnknownCursor" }),
-  );
+  expect(await again.reads.deposits()).toHaveLength(8);
+  await expect(again.reads.deposits("7-0000000000000000")).rejects.toMatchObject({ code: "UnknownCursor" });
 });
 
 test("change is not a deposit, even if the transaction logs are lost", async () => {
   network.fund(exchange.subaddress(2n), [3n * MOB]);
-  const open = (store: Store) => testEngine({ network, store });
+  const open = (database: Connection) => testEngine({ network, database });
   const options = { nextSubaddressIndex: 4n };
-  const engine = await open(store);
+  const engine = await open(database);
   const account = await engine.importAccount({ accountKey: exchange }, options);
   await inStep(engine, network);
   const order = { payees: [{ to: other.defaultSubaddress, amount: { value: MOB, tokenId: 0n } }] };
@@ -83,7 +86,7 @@ test("change is not a deposit, even if the transaction logs are lost", async () 
   network.fund(exchange.subaddress(3n), [7n]);
   await readOn(engine, 2);
   await engine.close();
-  await using restored = await open(memoryStore());
+  await using restored = await open(memoryDatabase());
   await restored.importAccount({ accountKey: exchange }, options);
   cursor = undefined;
   await readOn(restored, 4);
@@ -116,5 +119,5 @@ test("a cursor resumes on a service that learns of an address late, and redelive
   expect(await startingCursor(source, cursor, true)).toBe(cursor);
   await readOn(restored, 4);
   expect(seen).toEqual([1n, 2n, 3n, 4n]);
-  expect(restored.deposits(cursor)).toEqual([]);
+  expect(await restored.reads.deposits(cursor)).toEqual([]);
 });

@@ -5,13 +5,13 @@
 import { setImmediate } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { blockVersion, createTxOut, fakeFogHint, keyImagesOf } from "@mobilecoin-ts/transaction";
 import fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { sumValues } from "../../model/amounts.ts";
 import type { Deposit, WalletEngine } from "../../model/engine.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import {
   createLocalBareSigner,
   FEE,
@@ -88,7 +88,12 @@ async function openOriginal() {
   async function withdraw({ from, to, percent, alongside }: Generated<typeof withdrawal>): Promise<void> {
     await synced(engine, ledger);
     const available = sumValues(
-      account.txos({ status: "unspent", ...(from !== undefined && { subaddressIndex: from }) }),
+      await Array.fromAsync(
+        engine.reads.txos(account.id, {
+          status: "unspent",
+          ...(from !== undefined && { subaddressIndex: from }),
+        }),
+      ),
     );
     const value = ((available - FEE) * percent) / 100n;
     if (value <= 0n) return;
@@ -121,12 +126,12 @@ async function openOriginal() {
 }
 
 /** Returns a service's deposits and uncertain entries. They are sorted, because late deposits are appended. */
-function readBooks(engine: WalletEngine) {
+async function readBooks(engine: WalletEngine) {
   const describe = ({ blockIndex, subaddressIndex, amount, publicKey }: Deposit) =>
     `block ${blockIndex}, subaddress ${subaddressIndex}: ${amount.value} (${bytesToHex(publicKey)})`;
   return {
-    deposits: engine.deposits().map(describe).sort(),
-    uncertain: engine.uncertainDeposits().map(describe).sort(),
+    deposits: (await engine.reads.deposits()).map(describe).sort(),
+    uncertain: (await engine.reads.uncertainDeposits()).map(describe).sort(),
   };
 }
 
@@ -153,9 +158,9 @@ test.for(SEEDS)("late addresses yield the same deposits as known ones (seed %i)"
   const { blockCount } = await ledger.networkState();
   appendOtherSpends(ledger);
 
-  const store = memoryStore();
+  const database = memoryDatabase();
   let network = new VerifiedView(ledger);
-  let recovered = await verifyingEngine({ store, network });
+  let recovered = await verifyingEngine({ database, network });
   await using _ = { [Symbol.asyncDispose]: () => recovered.close() };
   const { id } = await recovered.importAccount({ accountKey });
   if (plan.assignsEarly) await recovered.account(id).assignAddress("", plan.order[0]);
@@ -169,7 +174,7 @@ test.for(SEEDS)("late addresses yield the same deposits as known ones (seed %i)"
       await recovered.close();
       network = new VerifiedView(ledger);
       pause();
-      recovered = await verifyingEngine({ store, network });
+      recovered = await verifyingEngine({ database, network });
     } else await original.run(next);
     pause();
     await settle(recovered, ledger, network);
@@ -189,9 +194,9 @@ test.for(SEEDS)("late addresses yield the same deposits as known ones (seed %i)"
   // The feed must be complete as soon as the status says so.
   while (!recovered.syncStatus.isSynced) await setImmediate();
 
-  const expected = readBooks(original.engine);
+  const expected = await readBooks(original.engine);
   expect(expected.deposits.length + expected.uncertain.length).toBe(original.countDeposits());
-  expect(readBooks(recovered)).toEqual(expected);
+  expect(await readBooks(recovered)).toEqual(expected);
   const { unspent } = original.engine.account(id).balances().get(0n)!;
   expect(recovered.account(id).balances().get(0n)).toMatchObject({ unspent, unverified: 0n, orphaned: 0n });
   expect(hasPaused, "this seed's history needs no scan, so choose another").toBe(true);

@@ -1,15 +1,15 @@
 import { wallClock } from "@mobilecoin-ts/runtime";
 import { memoryStore } from "@mobilecoin-ts/sdk";
 import { expect, test, vi } from "vitest";
-import { StoreConnection } from "../../storage/compat/store-connection.ts";
 import { StrictRecords } from "../../storage/strict-records.ts";
 import { Tables } from "../../storage/tables.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { PolledHeights } from "./polled-heights.ts";
 
 test("a block is absent at the start of the latest poll that lacked it", async () => {
   const store = memoryStore();
   const secret = new Uint8Array(32);
-  const database = { connection: await StoreConnection.open(store), tables: new Tables(secret) };
+  const database = { connection: memoryDatabase(), tables: new Tables(secret) };
   const heights = new PolledHeights(new StrictRecords(store, secret), database);
   using now = vi.spyOn(wallClock, "now");
   const startAt = (seconds: number) => {

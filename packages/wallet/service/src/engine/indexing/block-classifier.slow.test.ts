@@ -271,11 +271,11 @@ async function ledgerOf({ spends, outputs }: Pick<Scenario, "spends" | "outputs"
   return network;
 }
 
-function verdictsOf(engine: WalletEngine) {
-  const deposits = engine.deposits().filter(({ blockIndex }) => blockIndex > 0n);
+async function verdictsOf(engine: WalletEngine) {
+  const deposits = (await engine.reads.deposits()).filter(({ blockIndex }) => blockIndex > 0n);
   return {
     deposits: deposits.map(({ amount }) => amount.value).sort((a, b) => Number(a - b)),
-    uncertain: engine.uncertainDeposits().map(({ amount }) => amount.value),
+    uncertain: (await engine.reads.uncertainDeposits()).map(({ amount }) => amount.value),
   };
 }
 
@@ -291,17 +291,17 @@ test.each(Object.entries(SCENARIOS))("classifies %s", async (name, scenario) => 
   await using full = await testEngine({ network });
   await full.importAccount({ accountKey: owner }, ADDRESSES);
   await synced(full, network);
-  expect(verdictsOf(full)).toEqual({ deposits, uncertain });
+  expect(await verdictsOf(full)).toEqual({ deposits, uncertain });
 
   await using viewOnly = await testEngine({ network });
   const account = await viewOnly.importAccount({ viewAccountKey: owner.viewAccountKey() }, ADDRESSES);
   await synced(viewOnly, network);
-  expect(verdictsOf(viewOnly).deposits).toEqual(withoutKeyImages);
+  expect((await verdictsOf(viewOnly)).deposits).toEqual(withoutKeyImages);
   await syncKeyImages(account);
   await synced(viewOnly, network);
   // View keys cannot authenticate a sender memo.
   const alsoUncertain = name === "a payment from an address to itself" ? [30n] : [];
-  expect(verdictsOf(viewOnly)).toEqual({ deposits, uncertain: [...uncertain, ...alsoUncertain] });
+  expect(await verdictsOf(viewOnly)).toEqual({ deposits, uncertain: [...uncertain, ...alsoUncertain] });
 });
 
 test("a forged sender memo that names the receiving address does not hide a deposit", async () => {
@@ -315,7 +315,7 @@ test("a forged sender memo that names the receiving address does not hide a depo
   await using engine = await testEngine({ network });
   await engine.importAccount({ accountKey: owner }, ADDRESSES);
   await synced(engine, network);
-  expect(verdictsOf(engine)).toEqual({ deposits: [5n], uncertain: [] });
+  expect(await verdictsOf(engine)).toEqual({ deposits: [5n], uncertain: [] });
 });
 
 test("change is not a deposit if its inputs are before the first block or on an unassigned address", async () => {
@@ -323,15 +323,17 @@ test("change is not a deposit if its inputs are before the first block or on an 
   await using engine = await testEngine({ network });
   const late = await engine.importAccount({ accountKey: owner }, { ...ADDRESSES, firstBlockIndex: 1n });
   await synced(engine, network);
-  expect(verdictsOf(engine)).toEqual({ deposits: [], uncertain: [59n] });
+  expect(await verdictsOf(engine)).toEqual({ deposits: [], uncertain: [59n] });
 
   await using other = await testEngine({ network });
   const account = await other.importAccount({ accountKey: owner }, { nextSubaddressIndex: 4n });
   await synced(other, network);
-  expect(other.uncertainDeposits()).toMatchObject([{ accountId: late.id, reason: "unknownSpends" }]);
+  expect(await other.reads.uncertainDeposits()).toMatchObject([
+    { accountId: late.id, reason: "unknownSpends" },
+  ]);
   await account.assignAddress();
   await synced(other, network);
-  expect(verdictsOf(other)).toEqual({ deposits: [], uncertain: [] });
+  expect(await verdictsOf(other)).toEqual({ deposits: [], uncertain: [] });
 });
 
 test("another wallet's payments, locks, merges and gifts add only its transfer to a customer", async () => {
@@ -348,7 +350,10 @@ test("another wallet's payments, locks, merges and gifts add only its transfer t
   await using engine = await testEngine({ network });
   await engine.importAccount({ accountKey: owner }, ADDRESSES);
   await synced(engine, network);
-  expect(verdictsOf(engine)).toEqual({ deposits: [2n, 5n, 6n, 7n].map((mob) => mob * MOB), uncertain: [] });
+  expect(await verdictsOf(engine)).toEqual({
+    deposits: [2n, 5n, 6n, 7n].map((mob) => mob * MOB),
+    uncertain: [],
+  });
 });
 
 test("change without a memo is not a deposit while some of its inputs are on an unassigned address", async () => {
@@ -356,5 +361,5 @@ test("change without a memo is not a deposit while some of its inputs are on an 
   await using engine = await testEngine({ network });
   await engine.importAccount({ accountKey: owner }, { nextSubaddressIndex: 4n });
   await synced(engine, network);
-  expect(verdictsOf(engine)).toEqual({ deposits: [], uncertain: [110n] });
+  expect(await verdictsOf(engine)).toEqual({ deposits: [], uncertain: [110n] });
 });

@@ -1,9 +1,10 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { afterEach, expect, test, vi } from "vitest";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { LedgerLookups } from "./ledger-lookups.ts";
 
@@ -33,7 +34,7 @@ function createDeposit(value: bigint, tokenId = 0n): TxOut {
 async function setUp() {
   const network = ledgerOfStrangers(12);
   network.append([createDeposit(MOB)]);
-  const options = { network, store: memoryStore(), logger: silentLogger };
+  const options = { network, database: memoryDatabase(), logger: silentLogger };
   const engine = await testEngine(options);
   const account = await engine.importAccount({ accountKey });
   await synced(engine, network);

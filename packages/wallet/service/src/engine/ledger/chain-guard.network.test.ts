@@ -8,7 +8,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { Hc128Rng } from "@mobilecoin-ts/crypto";
 import { type BlockData, blockCodec, makeChildBlock, sampleBlocks } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { memoryStore, openWallet, type Store, testnet } from "@mobilecoin-ts/sdk";
+import { openWallet, testnet } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { BlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
@@ -16,7 +16,9 @@ import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { expect, onTestFinished, test } from "vitest";
 import type { WalletEngine } from "../../model/engine.ts";
 import { serveEngine } from "../../operations/startup/serve-engine.ts";
-import { openEngine } from "../open-engine.ts";
+import type { Connection } from "../../storage/database/program.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
+import { openEngineOn } from "../open-engine.ts";
 
 type Chain = readonly BlockData[];
 
@@ -64,24 +66,29 @@ function connect(local: Chain, node: { chain?: Chain }, host = "node.test") {
   return connection;
 }
 
-async function start(network: ReturnType<typeof connect>, store: Store = memoryStore()) {
-  const engine = await openEngine({ network, store, passphrase: "p", pollInterval: 5, scryptCostLog2: 4 });
+async function start(network: ReturnType<typeof connect>, database: Connection = memoryDatabase()) {
+  const engine = await openEngineOn(database, {
+    network,
+    passphrase: "p",
+    pollInterval: 5,
+    scryptCostLog2: 4,
+  });
   if (engine.accounts.length === 0) await engine.importAccount({ accountKey });
   return engine;
 }
 
-async function rehearse(): Promise<Store> {
-  const store = memoryStore();
-  await using engine = await start(connect(rehearsal, { chain: rehearsal }), store);
-  await expect.poll(() => engine.deposits()).toHaveLength(2);
-  return store;
+async function rehearse(): Promise<Connection> {
+  const database = memoryDatabase();
+  await using engine = await start(connect(rehearsal, { chain: rehearsal }), database);
+  await expect.poll(() => engine.reads.deposits()).toHaveLength(2);
+  return database;
 }
 
-function expectNoFunds(engine: WalletEngine, code: string): void {
-  expect(engine.deposits()).toEqual([]);
+async function expectNoFunds(engine: WalletEngine, code: string): Promise<void> {
+  expect(await engine.reads.deposits()).toEqual([]);
   expect(engine.syncStatus.isReady).toBe(false);
   expect(() => engine.accounts[0]!.balances()).toThrow(expect.objectContaining({ code }));
-  expect(() => engine.accounts[0]!.txos()).toThrow(expect.objectContaining({ code }));
+  await expect(Array.fromAsync(engine.reads.txos(engine.accounts[0]!.id))).rejects.toMatchObject({ code });
 }
 
 test("a wallet rejects the ledger of a fork, but syncs while no node responds", async () => {
@@ -101,7 +108,7 @@ test("the service does not scan the ledger of another chain, and its health chec
     cause: "ledgerMismatch",
     reason: expect.stringMatching(/block 1 is \w+ in the ledger, but \w+ at node.test:443/),
   });
-  expectNoFunds(engine, "LedgerMismatch");
+  await expectNoFunds(engine, "LedgerMismatch");
   expect(engine.syncStatus).toMatchObject({ state: "ledgerMismatch", syncedBlockCount: 0n });
 });
 
@@ -109,48 +116,48 @@ test.each(Object.entries({ other, fork }))(
   "a store from a rehearsal is not served on a %s chain",
   async (_, chain) => {
     await using engine = await start(connect(chain, { chain }), await rehearse());
-    expectNoFunds(engine, "LedgerMismatch");
+    await expectNoFunds(engine, "LedgerMismatch");
   },
 );
 
 test("a store is served during an outage of the nodes that confirmed it", async () => {
   await using engine = await start(connect(rehearsal, {}), await rehearse());
-  expect(engine.deposits()).toHaveLength(2);
+  expect(await engine.reads.deposits()).toHaveLength(2);
 });
 
 test.each(Object.entries({ "another chain": other.slice(0, 1), "no chain": [] }))(
   "a shorter ledger of %s is not served during an outage, and leaves the store unchanged",
   async (_, local) => {
-    const store = memoryStore();
+    const database = memoryDatabase();
     const network = connect(rehearsal, { chain: rehearsal });
-    await (await openEngine({ network, store, passphrase: "p", scryptCostLog2: 4 })).close();
+    await (await openEngineOn(database, { network, passphrase: "p", scryptCostLog2: 4 })).close();
     {
-      await using engine = await start(connect(local, {}), store);
-      expectNoFunds(engine, "NotSynced");
+      await using engine = await start(connect(local, {}), database);
+      await expectNoFunds(engine, "NotSynced");
       // Several polls pass in this time.
       await setTimeout(100);
       expect(engine.syncStatus.syncedBlockCount).toBe(0n);
     }
-    await using engine = await start(connect(rehearsal, { chain: rehearsal }), store);
+    await using engine = await start(connect(rehearsal, { chain: rehearsal }), database);
     await expect.poll(() => engine.syncStatus.isSynced).toBe(true);
-    expect(engine.deposits()).toHaveLength(2);
+    expect(await engine.reads.deposits()).toHaveLength(2);
   },
 );
 
 test("a ledger that is catching up is served once a node confirms it", async () => {
   const node: { chain?: Chain } = {};
   await using engine = await start(connect([origin], node), await rehearse());
-  expectNoFunds(engine, "NotSynced");
+  await expectNoFunds(engine, "NotSynced");
   node.chain = rehearsal;
   await engine.networkState();
-  await expect.poll(() => engine.deposits()).toHaveLength(2);
+  await expect.poll(() => engine.reads.deposits()).toHaveLength(2);
 });
 
 test("a store waits for new nodes to confirm it, and its feed then resumes", async () => {
   const node: { chain?: Chain } = {};
   await using engine = await start(connect(rehearsal, node, "new.test"), await rehearse());
-  expectNoFunds(engine, "NotSynced");
-  const listed = engine.nextDeposit().then(() => engine.deposits());
+  await expectNoFunds(engine, "NotSynced");
+  const listed = engine.nextDeposit().then(() => engine.reads.deposits());
   node.chain = rehearsal;
   await engine.networkState();
   expect(await listed).toHaveLength(2);

@@ -51,7 +51,6 @@ import {
 import { findAttempt } from "../views/find-payment.ts";
 import { findOwnOutputs, type Movement, readOutflow, type Spender } from "../views/outflow.ts";
 import { logNotFound } from "../views/queries.ts";
-import { AccountListMethods, type ListSource } from "../views/sync-lists.ts";
 import { receivedTxo } from "../views/txo-views.ts";
 import type { AccountWallet } from "../wallet/account-wallet.ts";
 import { type CancelContext, Cancellation, type KeyState } from "./cancellation.ts";
@@ -82,7 +81,8 @@ export interface PaymentsContext extends LogsContext {
 type Step = [idempotencyKey: string, notes: CallNotes, run: (wallet: OpenWallet) => Promise<Payment>];
 
 /** The base class of an account. It implements the payment methods of `ServiceAccount` with the SDK's wallet. */
-export abstract class AccountPayments extends AccountListMethods implements Spender {
+export abstract class AccountPayments implements Spender {
+  abstract readonly id: string;
   abstract readonly record: AccountRecord;
   abstract readonly keys: AccountKeys;
   abstract readonly mainAddress: PublicAddress;
@@ -97,7 +97,6 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   readonly #calls: SpendingCalls;
 
   constructor(context: PaymentsContext) {
-    super();
     this.#context = context;
     this.#logs = new PaymentLogs(context, this);
     this.#calls = new SpendingCalls(context, this, this.#logs);
@@ -106,10 +105,6 @@ export abstract class AccountPayments extends AccountListMethods implements Spen
   abstract isTracked(index: bigint): boolean;
   abstract lookAt(index: bigint): Promise<void>;
   abstract syncWithHardwareWallet(): Promise<void>;
-
-  protected get listSource(): ListSource {
-    return this.#context;
-  }
 
   async build(order: ServiceOrder): Promise<BuiltTransaction> {
     const call = identify(order);

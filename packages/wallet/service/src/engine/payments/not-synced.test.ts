@@ -1,8 +1,8 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import type { ServiceAccount } from "../../model/engine.ts";
 import { eventually } from "../../testing/eventually.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import {
   createLocalBareSigner,
   ledgerOfStrangers,
@@ -33,7 +33,7 @@ test("a call that needs an unchecked output names the scan, and succeeds after i
   appendOtherSpends(ledger);
   appendOtherSpends(ledger);
   const network = new VerifiedView(ledger);
-  const options = { network, store: memoryStore(), signerFor: createLocalBareSigner };
+  const options = { network, database: memoryDatabase(), signerFor: createLocalBareSigner };
   const importer = await verifyingEngine(options);
   const { id } = await importer.importAccount({ accountKey });
   await synced(importer, ledger);

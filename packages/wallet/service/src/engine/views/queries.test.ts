@@ -1,8 +1,8 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { LogFilter, WalletEngine } from "../../model/engine.ts";
 import { eventually } from "../../testing/eventually.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { AccountWallet } from "../wallet/account-wallet.ts";
 
@@ -20,9 +20,9 @@ async function expectListed({ reads }: WalletEngine, filter: LogFilter, keys: st
 }
 
 test("a failed log that is shown as pending is listed and paged as pending", async () => {
-  const [network, store, accountKey] = [ledgerOfStrangers(120), memoryStore(), AccountKey.random()];
+  const [network, database, accountKey] = [ledgerOfStrangers(120), memoryDatabase(), AccountKey.random()];
   network.fund(accountKey.defaultSubaddress, Array<bigint>(6).fill(5n * MOB));
-  const engine = await testEngine({ network, store });
+  const engine = await testEngine({ network, database });
   onTestFinished(() => engine.close());
   const account = await engine.importAccount({ accountKey });
   await synced(engine, network);
@@ -45,7 +45,7 @@ test("a failed log that is shown as pending is listed and paged as pending", asy
   await engine.close();
   const sync = vi.spyOn(AccountWallet.prototype, "sync").mockRejectedValue(new Error("offline"));
   onTestFinished(() => sync.mockRestore());
-  const reopened = await testEngine({ network, store });
+  const reopened = await testEngine({ network, database });
   onTestFinished(() => reopened.close());
   await expectListed(reopened, { status: "pending" }, "fedcba");
   await expectListed(reopened, { status: "failed" }, "");

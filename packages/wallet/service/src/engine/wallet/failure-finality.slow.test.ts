@@ -1,13 +1,15 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { expect, onTestFinished, test } from "vitest";
 import { transactionLogModel } from "../../api/json-rpc/models/transaction-log.ts";
 import { Mobilecoind } from "../../api/mobilecoind/mobilecoind.ts";
 import { logRecordCodec, transactionLogOf } from "../../model/records/log-record.ts";
+import { RecordStore } from "../../storage/database/record-store.ts";
 import { createMark } from "../../storage/restore-mark.ts";
 import { eventually } from "../../testing/eventually.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 
 const owner = AccountKey.random();
@@ -15,13 +17,13 @@ const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MO
 const readTime = () => BigInt(Date.now()) / 1000n;
 
 async function openRestored(transactionLifetime: bigint, behavior: Partial<MemoryLedger> = {}) {
-  const [network, store] = [ledgerOfStrangers(), memoryStore()];
+  const [network, database] = [ledgerOfStrangers(), memoryDatabase()];
   Object.assign(network, { readTime }, behavior);
   network.fund(owner.defaultSubaddress, [5n * MOB]);
-  await (await testEngine({ network, store })).close();
+  await (await testEngine({ network, database })).close();
   const { name, bytes } = createMark({ transactionLifetime });
-  await store.update(name, () => bytes);
-  const engine = await testEngine({ network, store });
+  await new RecordStore(database).update(name, () => bytes);
+  const engine = await testEngine({ network, database });
   onTestFinished(() => engine.close());
   const account = await engine.importAccount({ viewAccountKey: owner.viewAccountKey() });
   const advance = (blocks: number) => {
@@ -29,7 +31,7 @@ async function openRestored(transactionLifetime: bigint, behavior: Partial<Memor
     return synced(engine, network);
   };
   await advance(0);
-  return { network, store, engine, account, advance };
+  return { network, database, engine, account, advance };
 }
 
 test("a view-only account finds the lost retry of a failed payment without key images", async () => {
@@ -110,10 +112,10 @@ test("a quorum that responds late, or first overstates its height, shortens the 
 });
 
 test("a restart does not restart the wait", async () => {
-  const { network, store, engine } = await openRestored(3n, UNDATED);
+  const { network, database, engine } = await openRestored(3n, UNDATED);
   await engine.close();
   network.append([]);
-  await using restarted = await testEngine({ network, store });
+  await using restarted = await testEngine({ network, database });
   await synced(restarted, network);
   expect(restarted.syncStatus.restoreBlocksRemaining).toBe(2n);
 });
@@ -121,16 +123,16 @@ test("a restart does not restart the wait", async () => {
 test.each([3n, undefined])(
   "no key is unpaid until an import has reached the quorum's height (%s)",
   async (height) => {
-    const [network, store] = [ledgerOfStrangers(), memoryStore()];
+    const [network, database] = [ledgerOfStrangers(), memoryDatabase()];
     network.findQuorumBlockCount = () => height;
-    let engine = await testEngine({ network, store });
+    let engine = await testEngine({ network, database });
     onTestFinished(() => engine.close());
     const { id } = await engine.importAccount({ accountKey: owner });
     const expectAfterRestart = async (outcome: string, key: { idempotencyKey?: string }) => {
       await synced(engine, network);
       await engine.close();
       network.findQuorumBlockCount = () => height;
-      engine = await testEngine({ network, store });
+      engine = await testEngine({ network, database });
       await synced(engine, network);
       await expect(engine.account(id).pay({ payees, ...key })).rejects.toMatchObject({ data: { outcome } });
     };

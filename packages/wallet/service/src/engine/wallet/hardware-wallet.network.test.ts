@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey, generateMnemonic, verifyFogAuthority } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { type SimulatedLedgerDevice, simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { printableAddress } from "../../model/shapes.ts";
@@ -15,6 +14,7 @@ import { type Answer, ApiClient } from "../../testing/api-client.ts";
 import { eventually } from "../../testing/eventually.ts";
 import { writeFullServiceDatabase } from "../../testing/full-service-database.ts";
 import { httpRequest } from "../../testing/http-request.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { MAX_DEVICE_OPERATIONS } from "./hardware-wallet.ts";
 
@@ -63,7 +63,9 @@ const pay = (idempotency_key: string, apiKey?: string, from = accountId, to = pa
 async function expectPaid(response: Answer): Promise<void> {
   expect(response.error).toBeUndefined();
   const { id } = response.result.transaction_log;
-  await eventually(() => expect(service.engine.transactionLog(id).status).toBe("succeeded"));
+  await eventually(async () =>
+    expect((await service.engine.reads.transactionLog(id)).status).toBe("succeeded"),
+  );
   await inStep(service.engine, network);
 }
 
@@ -164,7 +166,7 @@ test("a device failure reserves no funds and uses neither the limit nor the appr
     cause();
     expect((await pay("first", limited)).error.data.code).toBe(code);
     expect(balance()).toMatchObject({ unspent: 10n * MOB, pending: 0n });
-    expect(service.engine.transactionLogs({ accountId })).toEqual([]);
+    expect(await Array.fromAsync(service.engine.reads.transactionLogs({ accountId }))).toEqual([]);
     restoreDevice();
   }
   // The device was unplugged after the user had approved the transaction.
@@ -175,7 +177,12 @@ test("a device failure reserves no funds and uses neither the limit nor the appr
   expect((await pay("second", limited)).error.data.code).toBe("LimitExceeded");
 
   const payee = service.engine.account(payeeId);
-  expect(payee.isSenderOf(payee.txos().at(-1)!, owner.defaultSubaddress)).toBe(true);
+  expect(
+    payee.isSenderOf(
+      (await Array.fromAsync(service.engine.reads.txos(payee.id))).at(-1)!,
+      owner.defaultSubaddress,
+    ),
+  ).toBe(true);
 });
 
 test("repeating a payment does not need the device", async () => {
@@ -206,7 +213,7 @@ test("an expired payment fails without a prompt, and repeating the call signs it
   const { exchanges } = device;
   while ((await network.networkState()).blockCount <= BigInt(tombstone_block_index))
     network.fund(stranger, [1n]);
-  await eventually(() => expect(service.engine.transactionLog(id).status).toBe("failed"));
+  await eventually(async () => expect((await service.engine.reads.transactionLog(id)).status).toBe("failed"));
   expect(device.exchanges).toBe(exchanges);
   network.fate = "appended";
   await expectPaid(await pay("lost"));
@@ -347,11 +354,15 @@ test.for(["resync", "removal"])("a %s of the account withdraws the prompt of a b
   device.answers.transaction = "approve";
   expect(await build).toMatchObject({ code: "Closed" });
   await eventually(() => expect(device.connections).toBe(0));
-  expect(engine.transactionLogs()).toEqual([]);
+  expect(await Array.fromAsync(engine.reads.transactionLogs())).toEqual([]);
 });
 
 test("closing the engine during a prompt abandons the payment", async () => {
-  const options = { network: ledgerOfStrangers(), store: memoryStore(), connectLedgerDevice: device.connect };
+  const options = {
+    network: ledgerOfStrangers(),
+    database: memoryDatabase(),
+    connectLedgerDevice: device.connect,
+  };
   const engine = await testEngine(options);
   const account = await engine.importFromHardwareWallet();
   options.network.fund(owner.defaultSubaddress, [2n * MOB]);
@@ -368,7 +379,10 @@ test("closing the engine during a prompt abandons the payment", async () => {
   await using restarted = await testEngine(options);
   await inStep(restarted, options.network);
   expect(restarted.account(account.id).balances().get(0n)).toMatchObject({ unspent: 2n * MOB, pending: 0n });
-  expect([restarted.transactionLogs(), options.network.proposed]).toEqual([[], []]);
+  expect([await Array.fromAsync(restarted.reads.transactionLogs()), options.network.proposed]).toEqual([
+    [],
+    [],
+  ]);
 });
 
 test("the queue for the device is bounded, and closing the engine empties it", async () => {

@@ -2,11 +2,10 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
+import { readLmdbStore } from "@mobilecoin-ts/sdk/files";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { openEngine } from "../../engine/open-engine.ts";
 import { createSqliteFile } from "../../storage/database/sqlite.ts";
 import { databaseFileOf, storeDirectoryOf } from "../../storage/service-directory.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, synced } from "../../testing/test-engine.ts";
@@ -99,25 +98,9 @@ test("a standby waits, then resumes the pending payment", async () => {
   await active.close();
   await using next = await standby;
   await next.engine.account(account.id).pay({ payees, idempotencyKey: "withdrawal 1" });
-  while (next.engine.transactionLog(id).status !== "succeeded") await new Promise(setImmediate);
+  while ((await next.engine.reads.transactionLog(id)).status !== "succeeded") await new Promise(setImmediate);
   await inStep(next.engine, network);
   expect(next.engine.account(account.id).balances().get(0n)?.unspent).toBe(left(1n));
-});
-
-test("a restored directory opens with `openEngine`, and then with the service", async () => {
-  const [original, restored] = [join(parent, "original"), join(parent, "restored")];
-  await using one = await openOn(original);
-  const { id } = await one.engine.importAccount({ accountKey: exchange });
-  await backUpWalletService(original, join(parent, "backup"));
-  await restoreWalletService(join(parent, "backup"), restored);
-  const store = lmdbStore(storeDirectoryOf(restored));
-  {
-    await using engine = await openEngine({ store, network, passphrase: "correct horse" });
-    await engine.account(id).rename("renamed");
-  }
-  await store.close();
-  await using other = await openOn(restored);
-  expect(other.engine.account(id).name).toBe("renamed");
 });
 
 test("the backup that an older release makes of a migrated directory is rejected", async () => {

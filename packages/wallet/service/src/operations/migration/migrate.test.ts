@@ -11,9 +11,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { writeFullServiceDatabase } from "../../testing/full-service-database.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
 import { readFullService } from "./full-service/read-full-service.ts";
 import { takeOver } from "./migrate.ts";
@@ -48,14 +48,15 @@ describe("full-service", () => {
       network.fund(customer.address, [MOB, 2n * MOB, 3n * MOB]);
       await inStep(old, network);
       const paid = await account.pay({ payees, comment: "paid" });
-      while (old.transactionLog(paid.id).status !== "succeeded") await new Promise(setImmediate);
+      while ((await old.reads.transactionLog(paid.id)).status !== "succeeded")
+        await new Promise(setImmediate);
       network.fates.push("forgotten");
       await account.pay({ payees, comment: "under way" });
       await writeFullServiceDatabase(path, old);
     }
     const before = contentOf(directory);
-    const store = memoryStore();
-    await using engine = await testEngine({ network, store });
+    const database = memoryDatabase();
+    await using engine = await testEngine({ network, database });
     for (let time = 0; time < 2; time++) {
       using wallet = readFullService(path);
       expect(wallet.accounts[0]!.summary).toMatchObject({ transactionCount: 2, openCount: 1, name: "hot" });
@@ -65,20 +66,22 @@ describe("full-service", () => {
       expect(cold).toMatchObject({ kind: "viewOnly", name: "cold" });
       expect(account).toMatchObject({ id, name: "hot", nextSubaddressIndex: 3n });
       expect(account!.secrets().mnemonic).toBeDefined();
-      expect(account!.assignedAddress(2n).comment).toBe("customer 7");
+      expect((await engine.reads.address(id, 2n)).comment).toBe("customer 7");
     }
     expect(contentOf(directory)).toEqual(before);
-    const logs = () => engine.transactionLogs({ accountId: id });
-    while (logs().some(({ status }) => status !== "succeeded")) await new Promise(setImmediate);
+    const logs = () => Array.fromAsync(engine.reads.transactionLogs({ accountId: id }));
+    while ((await logs()).some(({ status }) => status !== "succeeded")) await new Promise(setImmediate);
     await inStep(engine, network);
-    expect(logs().map(({ comment, outputs, values }) => [comment, outputs[0]!.recipient, values])).toEqual([
+    expect(
+      (await logs()).map(({ comment, outputs, values }) => [comment, outputs[0]!.recipient, values]),
+    ).toEqual([
       ["under way", bob.defaultSubaddress, new Map([[0n, MOB / 2n]])],
       ["paid", bob.defaultSubaddress, new Map([[0n, MOB / 2n]])],
     ]);
     // There are exactly two payments.
     const { unspent, secreted } = engine.account(id).balances().get(0n)!;
-    expect([unspent, secreted]).toEqual([5n * MOB - 2n * logs()[0]!.fee.value, MOB]);
-    const deposits = engine.deposits().filter(({ accountId }) => accountId === id);
+    expect([unspent, secreted]).toEqual([5n * MOB - 2n * (await logs())[0]!.fee.value, MOB]);
+    const deposits = (await engine.reads.deposits()).filter(({ accountId }) => accountId === id);
     expect(deposits.map(({ amount }) => amount.value)).toEqual([MOB, 2n * MOB, 3n * MOB]);
   });
 

@@ -5,15 +5,16 @@ import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { setTimeout } from "node:timers/promises";
 import { AccountKey, encodePrintable, encodeViewAccountKey } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
-import { type Tx, txCodec } from "@mobilecoin-ts/transaction";
+import type { Tx } from "@mobilecoin-ts/transaction";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { networkMethods } from "../../api/json-rpc/methods/network.ts";
 import { GiftStore } from "../../api/json-rpc/v1/gift-store.ts";
 import type { TransactionLog, WalletEngine } from "../../model/engine.ts";
+import { builder, qualify } from "../../storage/database/builder.ts";
 import { ApiClient } from "../../testing/api-client.ts";
 import { writeFullServiceDatabase } from "../../testing/full-service-database.ts";
+import { memoryDatabase } from "../../testing/test-database.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { observeEngine } from "../startup/engine-metrics.ts";
 import { readFullService } from "./full-service/read-full-service.ts";
@@ -29,7 +30,7 @@ let id: string;
 /** `unsent` has the same input as `first`, and never landed. */
 let [first, second, unsent]: TransactionLog[] = [];
 let firstTx: Tx | undefined;
-let store = memoryStore();
+let database = memoryDatabase();
 let messages: string[] = [];
 
 const logger = Object.create(silentLogger);
@@ -57,7 +58,7 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   copyFileSync(original, path);
-  [store, messages] = [memoryStore(), []];
+  [database, messages] = [memoryDatabase(), []];
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -77,7 +78,7 @@ async function findStatus(engine: WalletEngine, logId: string) {
   return (await engine.reads.transactionLog(logId)).status;
 }
 
-const open = () => testEngine({ network, store, logger });
+const open = () => testEngine({ network, database, logger });
 
 async function migrate(): Promise<WalletEngine> {
   await using parts = new AsyncDisposableStack();
@@ -190,13 +191,8 @@ test("a transaction is available until its account is removed", async () => {
   await using engine = await migrate();
   expect(await engine.transaction(first!.id)).toEqual(firstTx);
   await engine.removeAccount(id);
-  await engine.close();
-  // Removing any account makes this kind of store drop its record of deleted rows.
-  await using next = await open();
-  await next.removeAccount((await next.createAccount()).id);
-  let size = 0;
-  for (const name of await store.names("rows-")) size += (await store.get(name))?.length ?? 0;
-  expect(size).toBeLessThan(txCodec.encode(firstTx!).length);
+  const rows = builder.selectFrom(qualify("migrated")).selectAll();
+  expect(await database.read(rows)).toEqual([]);
 });
 
 test("removed accounts and gift codes stay removed, and other accounts still migrate", async () => {

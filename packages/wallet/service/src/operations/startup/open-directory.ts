@@ -7,27 +7,24 @@ import {
   isInSqlite,
   retireReleasedStore,
 } from "../../storage/compat/released-directory.ts";
-import { RecordStore } from "../../storage/database/record-store.ts";
 import { migrate } from "../../storage/database/schema.ts";
 import { SqliteConnection } from "../../storage/database/sqlite.ts";
 import { databaseFileOf, storeDirectoryOf } from "../../storage/service-directory.ts";
 
 /**
  * Opens the engine on the SQLite database in a service's directory, whose lock the caller must hold. The store of an
- * older release is migrated first. Throws the same errors as `openEngine`.
+ * older release is migrated first. Throws the same errors as `openEngineOn`.
  *
  * @param owner The stack that closes the engine and its database.
  */
 export async function openDirectory(
   folder: string,
-  options: Omit<EngineOptions, "store">,
+  options: EngineOptions,
   owner: AsyncDisposableStack,
 ): Promise<WalletEngine> {
   await using parts = new AsyncDisposableStack();
   const connection = await openDatabase(folder, options, parts);
-  const engine = parts.use(
-    await openEngineOn(async () => connection, { ...options, store: new RecordStore(connection) }),
-  );
+  const engine = parts.use(await openEngineOn(connection, options));
   owner.use(parts.move());
   return engine;
 }

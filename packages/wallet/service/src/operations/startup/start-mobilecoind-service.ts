@@ -49,8 +49,8 @@ export interface MobilecoindService extends AsyncDisposable {
  * Starts a service that serves only mobilecoind's API. As in the reference mobilecoind, a database without a password
  * opens immediately, and a password-protected database opens once a client supplies the password.
  *
- * @throws WalletServiceError `ApiKeyRequired` before anything is changed, `InUse`, and any error from `openEngine`;
- * ServiceError `Listen`, `AccessPolicy`
+ * @throws WalletServiceError `ApiKeyRequired` before anything is changed, `InUse`, `StoreTooNew`, `StoreDamaged`;
+ * the `SdkError`s of a store; ServiceError `Listen`, `AccessPolicy`
  */
 export async function startMobilecoindService(
   options: MobilecoindServiceOptions,

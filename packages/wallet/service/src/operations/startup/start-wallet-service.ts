@@ -5,7 +5,6 @@ import { known } from "../../api/json-rpc/values/known.ts";
 import { type EngineOptions, openEngineOn } from "../../engine/open-engine.ts";
 import type { WalletEngine } from "../../model/engine.ts";
 import { LeasedConnection } from "../../storage/database/postgres.ts";
-import { RecordStore } from "../../storage/database/record-store.ts";
 import { lockDirectory, waitForFolder } from "../../storage/service-directory.ts";
 import { takeOver } from "../migration/migrate.ts";
 import type { ForeignWallet } from "../migration/source-wallet.ts";
@@ -72,8 +71,8 @@ export interface WalletService extends AsyncDisposable {
  * Starts the whole wallet service: its engine, all its APIs with their guard, feeds, webhooks and metrics.
  *
  * @throws WalletServiceError `ApiKeyRequired` before anything is changed, unless `apiKey` or `noApiKey` is set or the
- * store has a valid key; `InUse` if another process holds the directory or database; `LeaseLost`, and any error from
- * `openEngine`; ServiceError `Listen`, `AccessPolicy`; PostgresError
+ * store has a valid key; `InUse` if another process holds the directory or database; `LeaseLost`, `WrongPassphrase`,
+ * `StoreTooNew`, `StoreDamaged`; the `SdkError`s of a store; ServiceError `Listen`, `AccessPolicy`; PostgresError
  */
 export async function startWalletService(options: WalletServiceOptions): Promise<WalletService> {
   const { folder, database, standby, metrics = new MetricsRegistry(), logger = silentLogger } = options;
@@ -101,11 +100,9 @@ export async function startWalletService(options: WalletServiceOptions): Promise
   try {
     using _ = options.signal && addAbortListener(options.signal, () => shutdown.abort());
     const engineOptions = { ...options, shutdown: shutdown.signal };
-    if (claimed && database) {
-      const connection = parts.use(await LeasedConnection.open(claimed.lease, database.url, disconnect));
-      engine = parts.use(
-        await openEngineOn(async () => connection, { ...engineOptions, store: new RecordStore(connection) }),
-      );
+    if (claimed) {
+      const connection = await LeasedConnection.open(claimed.lease, disconnect);
+      engine = parts.use(await openEngineOn(connection, engineOptions));
     } else engine = await openDirectory(folder, engineOptions, parts);
     if (options.takesOver !== undefined) await takeOver(engine, options.takesOver, { logger });
     const port = await claimed?.freePort();

@@ -30,11 +30,12 @@ export function* exportDatabase(dialect: Dialect): Listing<StoredRecord> {
     yield { page };
     last = page.at(-1)?.name;
   }
-  if (hasTables) yield* exportRows(dialect, 0);
+  if (hasTables) yield* exportRows(dialect);
 }
 
-/** Lists all rows as records of changes, which are numbered from `position`. */
-export function* exportRows(dialect: Dialect, position: number): Listing<StoredRecord> {
+/** Lists all rows as records of changes. */
+function* exportRows(dialect: Dialect): Listing<StoredRecord> {
+  let position = 0;
   const existing = yield* listTables(dialect);
   const isIndexed = DERIVED_TABLES.every((table) => existing.has(qualify(table)));
   for (const table of TABLES.slice(0, isIndexed ? undefined : -DERIVED_TABLES.length)) {

@@ -3,7 +3,6 @@ import { SdkError } from "@mobilecoin-ts/sdk";
 import type { StoredRecord } from "@mobilecoin-ts/sdk/files";
 import type { PostgresQueries } from "@mobilecoin-ts/service/postgres";
 import { WalletServiceError } from "../../model/error.ts";
-import { BlockingReader } from "./blocking-reader.ts";
 import type { Change } from "./change.ts";
 import { batchRecords, exportDatabase, importRecords } from "./database-copy.ts";
 import type { Lease } from "./lease.ts";
@@ -11,17 +10,15 @@ import { type Connection, compile, type Query, type Row, run, stream, type Write
 import { migrate } from "./schema.ts";
 import { FENCE_OLDER_RELEASES, type WalletDatabase } from "./wallet-database.ts";
 
-/** The connection of the service that holds a database's lease. Disposing of it leaves the lease held. */
-export class LeasedConnection implements Connection, AsyncDisposable {
+/** The connection of the service that holds a database's lease. */
+export class LeasedConnection implements Connection {
   readonly dialect = "postgres";
   readonly #lease: Lease;
   readonly #beforeFailure: () => Promise<void>;
-  readonly #blocking: BlockingReader;
 
-  private constructor(lease: Lease, url: string, beforeFailure: () => Promise<void>) {
+  private constructor(lease: Lease, beforeFailure: () => Promise<void>) {
     this.#lease = lease;
     this.#beforeFailure = beforeFailure;
-    this.#blocking = new BlockingReader(url);
   }
 
   /**
@@ -29,29 +26,17 @@ export class LeasedConnection implements Connection, AsyncDisposable {
    *
    * @param beforeFailure Runs to completion before any method throws because the lease has ended.
    */
-  static async open(
-    lease: Lease,
-    url: string,
-    beforeFailure: () => Promise<void>,
-  ): Promise<LeasedConnection> {
+  static async open(lease: Lease, beforeFailure: () => Promise<void>): Promise<LeasedConnection> {
     await lease.write(upgradeSchema);
-    return new LeasedConnection(lease, url, beforeFailure);
+    return new LeasedConnection(lease, beforeFailure);
   }
 
   read(query: Query): Promise<readonly Row[]> {
     return this.#orFail(this.#lease.read(compile(this.dialect, query)));
   }
 
-  readSync(query: Query): readonly Row[] {
-    return this.#blocking.read(compile(this.dialect, query));
-  }
-
   transact<T>(program: () => Write<T>): Promise<T> {
     return this.#orFail(this.#lease.write((queries) => run(program(), executeOn(queries))));
-  }
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.#blocking.close();
   }
 
   async #orFail<T>(statement: Promise<T>): Promise<T> {

@@ -38,8 +38,6 @@ export interface Reader {
 /** A connection to the database that holds the service's tables. Methods throw the same `SdkError`s as a `Store`. */
 export interface Connection extends Reader {
   readonly dialect: Dialect;
-  /** Reads while blocking the thread. Only the deprecated synchronous lists use it. */
-  readSync(query: Query): readonly Row[];
   /** Runs a program in one durable transaction. The program may be started more than once. */
   transact<T>(program: () => Write<T>): Promise<T>;
   /** Returns the reason why writes are expected to fail, if there is one. */

@@ -5,6 +5,6 @@ import { SqliteConnection } from "./sqlite.ts";
 test("a connection has the settings that commits need to survive a power failure, also on macOS", () => {
   using connection = new SqliteConnection();
   const FULL = 2;
-  expect(Number(connection.readSync(sql`PRAGMA synchronous`)[0]?.synchronous)).toBe(FULL);
-  expect(Number(connection.readSync(sql`PRAGMA fullfsync`)[0]?.fullfsync)).toBe(1);
+  expect(Number(connection.execute(sql`PRAGMA synchronous`)[0]?.synchronous)).toBe(FULL);
+  expect(Number(connection.execute(sql`PRAGMA fullfsync`)[0]?.fullfsync)).toBe(1);
 });

@@ -49,30 +49,11 @@ export class SqliteConnection implements Connection, Disposable {
   }
 
   async read(query: Query): Promise<readonly Row[]> {
-    return this.readSync(query);
-  }
-
-  readSync(query: Query): readonly Row[] {
     return this.execute(query);
   }
 
   async transact<T>(program: () => Write<T>): Promise<T> {
-    return this.runTransaction("COMMIT", () => runSync(program(), (step) => this.execute(step)));
-  }
-
-  /** Runs `work` in a write transaction, which ends with `end` unless `work` throws. */
-  runTransaction<T>(end: "COMMIT" | "ROLLBACK", work: () => T): T {
-    try {
-      this.#exec("BEGIN IMMEDIATE");
-      const result = work();
-      this.#exec(end);
-      this.#writeFailure = undefined;
-      return result;
-    } catch (error) {
-      if (error instanceof SdkError) this.#writeFailure = error;
-      if (this.#database.isTransaction) this.#exec("ROLLBACK");
-      throw error;
-    }
+    return this.#runTransaction(() => runSync(program(), (step) => this.execute(step)));
   }
 
   /** Makes all later reads see the current state, regardless of what other processes write. */
@@ -100,7 +81,7 @@ export class SqliteConnection implements Connection, Disposable {
       const { bavail, bsize } = statfsSync(dirname(this.#path));
       if (bavail * bsize < MIN_FREE_BYTES) return "the disk that holds the wallet store is full";
       // An idle service would otherwise never notice that writes work again.
-      if (this.#writeFailure) this.runTransaction("COMMIT", () => this.#exec("PRAGMA user_version = 0"));
+      if (this.#writeFailure) this.#runTransaction(() => this.#exec("PRAGMA user_version = 0"));
       return undefined;
     } catch {
       return "the wallet store cannot be written; check its disk";
@@ -109,6 +90,21 @@ export class SqliteConnection implements Connection, Disposable {
 
   [Symbol.dispose](): void {
     if (this.#database.isOpen) this.#database.close();
+  }
+
+  /** Runs `work` in a write transaction, which is rolled back if `work` throws. */
+  #runTransaction<T>(work: () => T): T {
+    try {
+      this.#exec("BEGIN IMMEDIATE");
+      const result = work();
+      this.#exec("COMMIT");
+      this.#writeFailure = undefined;
+      return result;
+    } catch (error) {
+      if (error instanceof SdkError) this.#writeFailure = error;
+      if (this.#database.isTransaction) this.#exec("ROLLBACK");
+      throw error;
+    }
   }
 
   #exec(sql: string): void {

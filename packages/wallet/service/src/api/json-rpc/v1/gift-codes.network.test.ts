@@ -144,7 +144,7 @@ test("a gift code cannot be submitted with another gift's transaction, or claime
   const owner = await wallet.account([5n * MOB, 5n * MOB]);
   const { account_id } = owner;
   await client.refusal("build_gift_code", { account_id, value_pmob: `${MOB}`, memo: "€".repeat(9000) });
-  expect(wallet.engine.transactionLogs()).toEqual([]);
+  expect(await Array.fromAsync(wallet.engine.reads.transactionLogs())).toEqual([]);
   const build = () => client.call("build_gift_code", { account_id, value_pmob: `${MOB}` });
   const [{ gift_code_b58 }, { tx_proposal }] = [await build(), await build()];
   const submission = { from_account_id: account_id, gift_code_b58, tx_proposal };

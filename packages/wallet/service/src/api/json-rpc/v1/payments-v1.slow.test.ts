@@ -44,13 +44,14 @@ test("an output is split into equal outputs at an assigned address", async () =>
   expect((await client.call("get_txo", { txo_id: larger })).txo.spent_block_index).toBeNull();
 
   // Splitting an output on its own address brings that address no new funds.
-  const deposits = () => wallet.engine.deposits().filter(({ subaddressIndex }) => subaddressIndex === 2n);
+  const deposits = async () =>
+    (await wallet.engine.reads.deposits()).filter(({ subaddressIndex }) => subaddressIndex === 2n);
   await expect.poll(deposits).toHaveLength(3);
-  const again = { ...split, txo_id: deposits()[0]?.txoId, output_values: ["1", "2"] };
+  const again = { ...split, txo_id: (await deposits())[0]?.txoId, output_values: ["1", "2"] };
   await client.call("submit_transaction", await client.call("build_split_txo_transaction", again));
   expect(await wallet.unspent(address.public_address)).toBe(2n * MOB + 3n);
   await synced(wallet.engine, wallet.ledger);
-  expect(deposits()).toHaveLength(3);
+  expect(await deposits()).toHaveLength(3);
 });
 
 test("a proposal from another service is submitted, and logged if its account is here", async () => {
@@ -97,7 +98,10 @@ test("a proposal from another service is submitted, and logged if its account is
     assigned_address_id: payee.address,
   });
   await vi.waitFor(
-    () => expect(wallet.engine.transactionLog(transaction_log.transaction_log_id).status).toBe("succeeded"),
+    async () =>
+      expect((await wallet.engine.reads.transactionLog(transaction_log.transaction_log_id)).status).toBe(
+        "succeeded",
+      ),
     60_000,
   );
   expect(await wallet.unspent(payee)).toBe(2n * MOB);

@@ -11,14 +11,15 @@ import {
   signBlock,
 } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { memoryStore, type NetworkState, type ProposeOutcome } from "@mobilecoin-ts/sdk";
+import type { NetworkState, ProposeOutcome } from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { openEngine } from "../../../engine/open-engine.ts";
+import { openEngineOn } from "../../../engine/open-engine.ts";
 import type { SignatureSource } from "../../../model/ledger-reads.ts";
 import { eventually } from "../../../testing/eventually.ts";
+import { memoryDatabase } from "../../../testing/test-database.ts";
 import type { MobilecoindClient } from "../json/route.ts";
 import { Mobilecoind } from "../mobilecoind.ts";
 
@@ -65,8 +66,10 @@ beforeAll(async () => {
   const store = LedgerStore.open(directory, { create: true });
   closing.defer(() => store.close());
   for (const block of blocks) store.appendBlock(block);
-  const options = { store: memoryStore(), passphrase: "", scryptCostLog2: 4, pollInterval: 5 };
-  const engine = closing.use(await openEngine({ ...options, watcher, network: new OwnLedger(store) }));
+  const options = { passphrase: "", scryptCostLog2: 4, pollInterval: 5 };
+  const engine = closing.use(
+    await openEngineOn(memoryDatabase(), { ...options, watcher, network: new OwnLedger(store) }),
+  );
   ({ client } = new Mobilecoind({ engine, chainId: "local" }));
   await eventually(async () => expect((await client.getLedgerInfo({})).blockCount).toBe(3n));
 });

@@ -1,10 +1,12 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet, SdkError, type Store } from "@mobilecoin-ts/sdk";
+import { openWallet, SdkError } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { type SubmitTxResponse, TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import type { Connection } from "../../../storage/database/program.ts";
 import { eventually } from "../../../testing/eventually.ts";
+import { memoryDatabase } from "../../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../../testing/test-engine.ts";
 import { accountKeyToApi } from "../../shared/proposals/api-messages.ts";
 import { Mobilecoind } from "../mobilecoind.ts";
@@ -23,8 +25,8 @@ beforeEach(() => {
   network.fund(exchange.defaultSubaddress, [100n * MOB, 100n * MOB]);
 });
 
-async function openService(store: Store = memoryStore()) {
-  const engine = await testEngine({ network, store });
+async function openService(database: Connection = memoryDatabase()) {
+  const engine = await testEngine({ network, database });
   onTestFinished(() => engine.close());
   const { client } = new Mobilecoind({ engine, chainId: "local" });
   const { monitorId } = await client.addMonitor({
@@ -147,8 +149,8 @@ test("a transaction that lost its input fails, unless another one creates its ou
 });
 
 test("an expired payment fails, but not before a restored service has caught up", async () => {
-  const store = memoryStore();
-  const { engine, client, order, reaches } = await openService(store);
+  const database = memoryDatabase();
+  const { engine, client, order, reaches } = await openService(database);
   network.fate = "forgotten";
   const sent = await client.sendPayment({ ...order, tombstone: 3n });
   network.append([]);
@@ -160,7 +162,7 @@ test("an expired payment fails, but not before a restored service has caught up"
   const blocks = vi.spyOn(network, "blocks").mockImplementation(() => {
     throw new Error("the ledger is unreachable");
   });
-  await using restored = await testEngine({ network, store });
+  await using restored = await testEngine({ network, database });
   const request = {
     senderTxReceipt: sent.senderTxReceipt!,
     receiverTxReceiptList: sent.receiverTxReceiptList,

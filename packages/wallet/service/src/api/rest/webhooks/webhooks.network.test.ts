@@ -1,3 +1,4 @@
+import { createHmac } from "node:crypto";
 import { createServer, type IncomingMessage, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { systemClock, wallClock } from "@mobilecoin-ts/runtime";
@@ -10,7 +11,6 @@ import { eventually } from "../../../testing/eventually.ts";
 import { depositOf, ScriptedEngine } from "../../../testing/scripted-engine.ts";
 import { accountSource, depositSource } from "../feeds/deposit-source.ts";
 import { storedHeaders } from "./custom-headers.ts";
-import { isWebhookGenuine } from "./signature.ts";
 import type { WebhookSettings } from "./webhook.ts";
 import { Webhooks } from "./webhooks.ts";
 
@@ -118,12 +118,17 @@ test("delivers signed deposits in order, starting from when the webhook was adde
   expect(headers["webhook-id"]).toBe("deposit_txo1");
   expect(JSON.parse(body)).toMatchObject({ public_key: "01".repeat(32) });
   expect(headers["user-agent"]).toMatch(/^mobilecoin-ts\/\d/);
-  const now = clock.time / 1000;
-  expect(isWebhookGenuine(secret, headers, body, now)).toBe(true);
-  expect(isWebhookGenuine(secret, headers, `${body} `, now)).toBe(false);
-  expect(isWebhookGenuine(secret, { ...headers, "webhook-id": "another" }, body, now)).toBe(false);
-  expect(isWebhookGenuine(secret, headers, body, now + 3600)).toBe(false);
+  expect(headers["webhook-timestamp"]).toBe(String(Math.floor(clock.time / 1000)));
+  expect(isSignedWith(secret, { headers, body })).toBe(true);
 });
+
+/** Returns whether a message has the signature that Standard Webhooks defines for a secret. */
+function isSignedWith(secret: string, { headers, body }: Pick<Message, "headers" | "body">): boolean {
+  const signature = createHmac("sha256", Buffer.from(secret.slice("whsec_".length), "base64"))
+    .update(`${headers["webhook-id"]}.${headers["webhook-timestamp"]}.${body}`)
+    .digest("base64");
+  return String(headers["webhook-signature"]).split(" ").includes(`v1,${signature}`);
+}
 
 const HOUR_MS = 3_600_000;
 
@@ -132,8 +137,7 @@ async function verifyNext(...secrets: string[]): Promise<boolean[]> {
   const index = receiver.messages.length;
   scripted.deposit(depositOf(index));
   await eventually(() => expect(webhooks.all[0]?.progress.cursor).toBe(`c${index}`));
-  const { headers, body } = receiver.messages[index]!;
-  return secrets.map((secret) => isWebhookGenuine(secret, headers, body, clock.time / 1000));
+  return secrets.map((secret) => isSignedWith(secret, receiver.messages[index]!));
 }
 
 test("signs with the old secrets until their overlap ends, also after a restart", async () => {
