@@ -18,7 +18,6 @@ import { matchKeys } from "../../packages/wallet/sdk/src/payments/journal/paymen
 import { decodeRecord, encodeRecord } from "../../packages/wallet/sdk/src/payments/journal/record-codec.ts";
 import { KeyIndex } from "../../packages/wallet/sdk/src/store/key-index.ts";
 import { storeSecretOf } from "../../packages/wallet/sdk/src/wallet/open-wallet.ts";
-import { FeedOrder } from "../../packages/wallet/service/src/engine/deposits/feed-order.ts";
 import { LogIndex } from "../../packages/wallet/service/src/engine/indexing/log-index.ts";
 import { OutputIndex } from "../../packages/wallet/service/src/engine/indexing/output-index.ts";
 import {
@@ -30,6 +29,7 @@ import { depositRecordOf } from "../../packages/wallet/service/src/model/records
 import type { LogOutput } from "../../packages/wallet/service/src/model/records/log-record.ts";
 import { accountIdOf, txoIdOf } from "../../packages/wallet/service/src/model/txo-id.ts";
 import { runSync, type Write } from "../../packages/wallet/service/src/storage/database/program.ts";
+import { appendDeposits } from "../../packages/wallet/service/src/storage/deposit-entries.ts";
 import { openKeyring } from "../../packages/wallet/service/src/storage/keyring.ts";
 import {
   databaseFileOf,
@@ -222,7 +222,10 @@ function createKey(): Uint8Array {
 function* writeRows(tables: Tables, blocks: readonly PastBlock[]): Write<void> {
   const logs = new LogIndex(tables);
   // An output that is already in the feed is not queued for classification.
-  yield* new FeedOrder(tables).append(blocks.map(({ deposit }) => depositRecordOf(OWNER.id, deposit)));
+  yield* appendDeposits(
+    tables,
+    blocks.map(({ deposit }) => depositRecordOf(OWNER.id, deposit)),
+  );
   yield* new OutputIndex(tables, tables.hash("account", OWNER.id)).update(
     blocks.flatMap(({ received }) => received),
   );

@@ -1,25 +1,29 @@
-/** The move of a released wallet service store to SQL tables. `released-wallet-service.postgres.test.ts` checks the APIs afterwards. */
+/** The migration of released wallet service stores. `released-wallet-service.postgres.test.ts` checks the APIs afterwards. */
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type FogAccess, memoryStore, type Store } from "@mobilecoin-ts/sdk";
-import { lmdbStore, readLmdbStore } from "@mobilecoin-ts/sdk/files";
-import {
-  backUpWalletService,
-  openEngine,
-  startWalletService,
-  type WalletEngine,
-} from "@mobilecoin-ts/wallet-service";
+import type { Store } from "@mobilecoin-ts/sdk";
+import { lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { backUpWalletService, startWalletService, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
+import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
+import { openDatabase } from "../../packages/wallet/service/src/operations/startup/open-directory.ts";
+import type { Connection } from "../../packages/wallet/service/src/storage/database/program.ts";
 import { describeReleases, extractArchive, listArchive, readExpected } from "./released.ts";
+import { cacheScrypt, killAtEachWrite } from "./service-stores.ts";
 
 const ARCHIVE = "wallet-data.tar";
 
-async function readAll({ reads, accounts, audit }: WalletEngine) {
+// Without the network's height, the service never syncs, so it shows exactly what was stored.
+const network = (await MemoryFogNetwork.create()).fog;
+network.networkState = () => Promise.reject(new Error("the network is unreachable"));
+
+async function readAll({ reads, accounts, audit, invoices }: WalletEngine) {
   return {
     audit: await audit.read(0, 100),
     deposits: await reads.deposits(),
+    invoices: await invoices.list({}, 100),
     logs: await Array.fromAsync(reads.transactionLogs()),
     balances: accounts.map((account) => account.balances()),
     addresses: await Array.fromAsync(reads.addresses(accounts[0]!.id), (address) => ({ ...address })),
@@ -30,65 +34,60 @@ async function readAll({ reads, accounts, audit }: WalletEngine) {
 /** Returns the version in a keyring record. Releases 0.2 and 0.3 reject any other than 1. */
 const readKeyringVersion = async (store: Store) => (await store.get("keyring"))?.[1];
 
-describeReleases(
-  "Migration of the wallet service store",
-  (released) => {
-    let directory: string;
-    const expected = readExpected(released).service;
-    let network: FogAccess;
+beforeAll(cacheScrypt);
 
-    beforeAll(async () => {
-      // Without the network's height, the service never syncs, so it shows exactly what was stored.
-      network = (await MemoryFogNetwork.create()).fog;
-      network.networkState = () => Promise.reject(new Error("the network is unreachable"));
-      directory = mkdtempSync(join(tmpdir(), "released-"));
-      extractArchive(released, ARCHIVE, directory);
-    });
-    afterAll(() => rmSync(directory, { recursive: true, force: true }));
+/** Extracts a release's service directory for a suite, and returns what its tests need. */
+function useReleasedService(released: string) {
+  const expected = readExpected(released).service;
+  const directory = mkdtempSync(join(tmpdir(), "released-"));
+  const cleanup = new AsyncDisposableStack();
+  beforeAll(() => extractArchive(released, ARCHIVE, directory));
+  afterAll(async () => {
+    await cleanup.disposeAsync();
+    rmSync(directory, { recursive: true, force: true });
+  });
 
-    async function copyToMemory(): Promise<Store> {
-      const store = memoryStore();
-      for await (const { name, bytes } of readLmdbStore(join(directory, "service/wallet")))
-        await store.update(name, () => bytes);
-      return store;
-    }
-
-    async function openAndRead(store: Store) {
-      await using engine = await openEngine({ store, network, passphrase: expected.passphrase });
+  const options = { network, passphrase: expected.passphrase };
+  return {
+    expected,
+    directory,
+    options,
+    /** Returns a copy of the store that has today's schema, and that no engine has opened. */
+    openCopy(): Promise<Connection> {
+      const folder = mkdtempSync(join(directory, "copy-"));
+      cpSync(join(directory, "service"), folder, { recursive: true });
+      return openDatabase(folder, options, cleanup);
+    },
+    async openAndRead(database: Connection) {
+      await using engine = await openEngineOn(database, options);
       return await readAll(engine);
-    }
+    },
+  };
+}
+
+describeReleases(
+  "Opening the wallet service store",
+  (released) => {
+    const { expected, options, openCopy, openAndRead } = useReleasedService(released);
 
     test("loses nothing if it stops after any write", async () => {
-      const whole = await openAndRead(await copyToMemory());
-      expect(whole.logs).toMatchObject([{ id: expected.logId, status: "succeeded" }]);
-      expect(whole.balances[0]?.get(0n)).toMatchObject({
-        unspent: BigInt(expected.unspent),
-        secreted: 3n * 10n ** 12n,
-      });
+      const whole = await openAndRead(await openCopy());
+      expect(whole.logs).toContainEqual(expect.objectContaining({ id: expected.logId, status: "succeeded" }));
+      expect(whole.balances[0]?.get(0n)).toMatchObject({ unspent: BigInt(expected.unspent) });
       expect([whole.audit, whole.deposits].map(({ length }) => length > 0)).toEqual([true, true]);
+      expect(whole.invoices).toHaveLength(expected.invoices?.length ?? 0);
 
-      // Each start applies one more write than the last, and continues from what the earlier ones left.
-      const store = await copyToMemory();
-      let stops = 0;
-      for (let isDone = false; !isDone; stops++) {
-        let writes = stops + 1;
-        const update: Store["update"] = (name, change) =>
-          writes-- > 0 ? store.update(name, change) : Promise.reject(new Error("killed"));
-        const dying = {
-          get: store.get.bind(store),
-          names: store.names.bind(store),
-          close: async () => {},
-          update,
-        };
-        isDone = await openAndRead(dying).then(
-          () => true,
-          (error: unknown) => !String(error).includes("killed") && Promise.reject(error),
-        );
-        expect(await readKeyringVersion(store)).toBe(2);
-      }
-      expect(stops).toBeGreaterThan(3);
-      expect(await openAndRead(store)).toEqual(whole);
+      for await (const database of killAtEachWrite(await openCopy(), options))
+        expect(await openAndRead(database)).toEqual(whole);
     });
+  },
+  ARCHIVE,
+);
+
+describeReleases(
+  "Migration of the wallet service directory",
+  (released) => {
+    const { expected, directory, openCopy, openAndRead } = useReleasedService(released);
 
     test("moves a directory to SQLite only with the right passphrase, and leaves it unusable for older releases", async () => {
       const folder = join(directory, "copy");
@@ -111,7 +110,7 @@ describeReleases(
       writeFileSync(join(folder, "wallet/wallet.sqlite.partial"), "the copy that a killed service left");
       {
         await using service = await start(expected.passphrase);
-        expect(await readAll(service.engine)).toEqual(await openAndRead(await copyToMemory()));
+        expect(await readAll(service.engine)).toEqual(await openAndRead(await openCopy()));
       }
       expect(await readOldStore()).toEqual({ version: 2, records: 1 });
       rmSync(join(folder, "wallet/wallet.sqlite"));

@@ -1,49 +1,26 @@
-import crypto, { randomBytes } from "node:crypto";
 import { mkdtempDisposableSync, readFileSync } from "node:fs";
-import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { openWallet } from "@mobilecoin-ts/sdk";
-import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import {
   type DatabaseOptions,
   restoreWalletService,
   startJsonRpc,
   startWalletService,
 } from "@mobilecoin-ts/wallet-service";
-import { afterAll, beforeAll, describe, expect, type TestContext, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, type TestContext, test } from "vitest";
 import { z } from "zod";
 import { invoiceEventsSchema, ServiceClient, withdrawalsSchema } from "../record-release/clients.ts";
 import { describeReleases, extractArchive, PREVIOUS_RELEASE, readExpected } from "./released.ts";
+import { cacheScrypt, createDatabase } from "./service-stores.ts";
 
 const ARCHIVE = "wallet-data.tar";
 const DESCRIPTION = "openrpc.json";
 const POSTGRES = process.env.MOBILECOIN_TEST_POSTGRES;
 
-// Each released store is opened many times, and deriving its key takes half a second. Identical inputs are hashed once.
-beforeAll(() => {
-  const { scrypt } = crypto;
-  const keys = new Map<string, Buffer>();
-  const spy = vi.spyOn(crypto, "scrypt").mockImplementation((password, salt, length, options, done) => {
-    const inputs = JSON.stringify([password, salt, length, options]);
-    const known = keys.get(inputs);
-    if (known !== undefined) {
-      setImmediate(() => done(null, Buffer.from(known)));
-      return;
-    }
-    scrypt(password, salt, length, options, (error, key) => {
-      if (error === null) keys.set(inputs, Buffer.from(key));
-      done(error, key);
-    });
-  });
-  syncBuiltinESMExports();
-  return () => {
-    spy.mockRestore();
-    syncBuiltinESMExports();
-  };
-});
+beforeAll(cacheScrypt);
 
 interface Schema {
   readonly $ref?: string;
@@ -120,7 +97,9 @@ describeReleases(
       devnet = cleanup.use(await Devnet.start(join(directory, "net"), { fog: false, anyPorts: true }));
       await restoreWalletService(join(directory, "service.backup"), join(directory, "restored"));
       if (POSTGRES && postgresService)
-        database = await loadDump(POSTGRES, join(directory, "service.sql"), cleanup);
+        database = {
+          url: await createDatabase(POSTGRES, cleanup, readFileSync(join(directory, "service.sql"), "utf8")),
+        };
     });
     afterAll(() => cleanup.disposeAsync());
 
@@ -255,22 +234,3 @@ describeReleases(
   },
   ARCHIVE,
 );
-
-/** Loads an SQL dump into a new database on a server. `cleanup` drops the database. */
-async function loadDump(
-  server: string,
-  file: string,
-  cleanup: AsyncDisposableStack,
-): Promise<DatabaseOptions> {
-  const execute = async (url: string, sql: string) => {
-    await using session = await new PostgresServer(url).connect();
-    await session.query(sql);
-  };
-  const name = `released_${randomBytes(6).toString("hex")}`;
-  await execute(server, `CREATE DATABASE ${name}`);
-  cleanup.defer(() => execute(server, `DROP DATABASE ${name} WITH (FORCE)`));
-  const url = new URL(server);
-  url.pathname = name;
-  await execute(url.href, readFileSync(file, "utf8"));
-  return { url: url.href };
-}

@@ -249,9 +249,9 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "wrongFeed",
     ["engine/accounts/admission.ts", "isSameAccount(keys, owner.keys)", "false"],
     [
-      FEED_ORDER,
-      "[hashDeposit(this.#tables, record.publicKey), record]",
-      "[record.accountId + hashDeposit(this.#tables, record.publicKey), record]",
+      "storage/deposit-entries.ts",
+      "[hashDeposit(tables, record.publicKey), record]",
+      "[record.accountId + hashDeposit(tables, record.publicKey), record]",
     ],
   ),
   // A re-imported account resumes from the state that was stored before it was removed.

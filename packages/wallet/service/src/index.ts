@@ -13,6 +13,7 @@ export {
   acceptLostWrites,
   backUpWalletService,
   changeWalletServicePassphrase,
+  importEngineStore,
   markWalletServiceRestored,
   restoreWalletService,
   type StoreLocation,

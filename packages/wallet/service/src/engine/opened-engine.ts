@@ -47,7 +47,6 @@ import { BlockFollower, type FollowerOptions } from "./block-follower.ts";
 import { DepositFeed } from "./deposits/deposit-feed.ts";
 import type { DepositTimes } from "./deposits/deposit-times.ts";
 import { removeRows, type Update } from "./indexing/account-index.ts";
-import { indexOlderInvoices } from "./indexing/invoice-index.ts";
 import { TableWriter } from "./indexing/table-writer.ts";
 import { hashTotals } from "./indexing/totals.ts";
 import { StoredInvoices } from "./invoices/stored-invoices.ts";
@@ -268,10 +267,8 @@ export class OpenedEngine implements WalletEngine {
       recent[0]?.value.cursor,
     );
     try {
-      const hasAccounts = (await read(connection, tables.accounts.take({}, 1, "desc"))).length > 0;
-      await engine.#context.horizon.load(hasAccounts, options.tombstoneDistance);
+      await engine.#context.horizon.load(options.tombstoneDistance);
       await engine.#balanceChecks.load();
-      await indexOlderInvoices(connection, tables, options.logger);
       await engine.invoices.load();
       for await (const record of listValues(options, tables.accounts)) await engine.#open(record);
       await engine.withdrawals.start();
@@ -347,7 +344,7 @@ export class OpenedEngine implements WalletEngine {
   async takeOver(source: TakenAccount): Promise<ManagedAccount> {
     const { keys, options } = source;
     const derived = this.#accounts.get(accountIdOf(newRecord(keys, options, false).mainAddress));
-    // Releases 0.2 and 0.3 gave a migrated view-only account the id of its main address.
+    // A view-only account may already be stored under the id of its main address.
     const isSame = source.id === undefined || (derived?.kind === "viewOnly" && "viewAccountKey" in keys);
     const known = this.#accounts.get(source.id ?? "") ?? (isSame ? derived : undefined);
     const account = known ?? (await this.#add(keys, options, "migrated", source.id));

@@ -22,7 +22,7 @@ export interface Approval {
 export const numericId: Shape<number> = mapped(u64, Number, BigInt);
 
 /**
- * Returns a random id between 2^52 and 2^53, which is a safe integer and exceeds every id of earlier releases. A counter
+ * Returns a random id between 2^52 and 2^53, which is a safe integer and exceeds every position in the audit log. A counter
  * would repeat after a restore, and a timestamp after a clock step.
  */
 export function createId(): number {

@@ -33,16 +33,14 @@ export class Approvals {
   readonly #emitter = new EventEmitter().setMaxListeners(0);
 
   /** Applies the next audit log entry. */
-  apply(position: number, entry: GuardEntry): void {
-    const { at, action, payout } = entry;
+  apply(entry: GuardEntry): void {
+    const { at, action, payout, approval: id, event } = entry;
     this.#forgetBefore(at - MEMORY_MS);
     if (action === "outflow_found") this.#expireUnkeyed(payout?.accountId, at);
-    // Releases 0.2 and 0.3 used positions in the audit log as ids and cursors.
-    const id = entry.approval ?? (action === "approval_asked" ? position : undefined);
     if (id === undefined) return;
     const approval = applyEntry(id, this.#byId.get(id), entry);
     if (approval !== undefined) this.#byId.set(id, approval);
-    this.#events.push({ cursor: String(entry.event ?? position), at, approval });
+    this.#events.push({ cursor: String(event), at, approval });
     if (approval !== undefined) this.#emitter.emit("change");
   }
 

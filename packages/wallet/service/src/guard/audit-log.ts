@@ -3,6 +3,7 @@ import { readJson } from "@mobilecoin-ts/documents";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { AuditEntries } from "../model/engine.ts";
 import { jsonLine } from "../model/shapes.ts";
+import { upgradeAuditEntry } from "../storage/migrations/released-audit-entries.ts";
 import { createId } from "./approval.ts";
 import { Approvals, MEMORY_MS, type TrackedApproval } from "./approvals.ts";
 import { type GuardEntry, guardEntry } from "./guard-entry.ts";
@@ -45,7 +46,7 @@ export class AuditLog {
     const now = clock.now();
     for (let from = await log.#findStart(now - MEMORY_MS); from < log.length; from += ENTRIES_PER_READ) {
       for (const { position, value } of await log.read(from, ENTRIES_PER_READ)) {
-        if (value.at >= now - MEMORY_MS) log.requests.apply(position, value);
+        if (value.at >= now - MEMORY_MS) log.requests.apply(upgradeAuditEntry(position, value));
         if (dayOf(value.at) >= dayOf(now - CLOCK_STEP_MS)) log.usage.apply(value);
       }
       // SQLite never waits for the event loop.
@@ -69,7 +70,7 @@ export class AuditLog {
     const value = { ...entry, at: this.#clock.now(), event };
     const position = await this.#entries.append(jsonLine(guardEntry.write(value)));
     this.usage.apply(value);
-    this.requests.apply(position, value);
+    this.requests.apply(value);
     return position;
   }
 

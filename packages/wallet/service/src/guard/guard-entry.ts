@@ -3,6 +3,7 @@ import { milliseconds, oneOf } from "../model/shapes.ts";
 import { numericId } from "./approval.ts";
 import { type Payout, payout } from "./payout.ts";
 
+/** A service rejects an audit log that has an unknown action, so a new one would prevent a rollback to the previous release. */
 export const ACTIONS = [
   /** A method that needs more than the `read` scope was called. */
   "called",
@@ -26,10 +27,7 @@ export const ACTIONS = [
   "webhook_resumed",
 ] as const;
 
-/**
- * The `refusal` of an `approval_refused` entry whose payment was cancelled. A separate action would prevent release 0.5
- * from opening the store.
- */
+/** The `refusal` of an `approval_refused` entry whose payment was cancelled. */
 export const CANCEL_REQUESTED = "CancelRequested";
 
 /** An audit log entry for an action or a rejection. It contains no secrets. */

@@ -80,8 +80,8 @@ export class OfflineSpending implements Disposable {
   static async open(options: Options): Promise<OfflineSpending> {
     const { engine, hasLimits } = options;
     const spending = new OfflineSpending(options);
-    // Stores written by release 0.2 have no checkpoint. Gaps are recorded even if no key has limits, because a
-    // key's limit may have been lost in a restore.
+    // A store has no checkpoint until a guard has seen its first sync. Gaps are recorded even if no key has limits,
+    // because a key's limit may have been lost in a restore.
     const findFallback = async () => {
       const [latest] = await Array.fromAsync(engine.reads.transactionLogs({ limit: 1 }));
       return latest?.submittedBlockIndex ?? 0n;

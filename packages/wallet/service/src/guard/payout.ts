@@ -13,7 +13,7 @@ export interface Payout {
   readonly idempotencyKey: string | undefined;
   /** The payees, excluding the paying account itself. */
   readonly payees: readonly Payee[];
-  /** The transaction fee. Release 0.2 recorded the fee only if the caller specified it. */
+  /** The transaction fee, if it is known. */
   readonly fee: Amount | undefined;
   /** The redemption memo, in hex. It determines who is credited for a burn. */
   readonly redemptionMemo?: string | undefined;

@@ -6,6 +6,9 @@ import { WalletServiceError } from "../model/error.ts";
 
 export const RESTORE_MARK = "restored";
 
+/** The key of the failure horizon that applies to all payments. No idempotency key is blank. */
+export const ALL_PAYMENTS = "";
+
 export interface RestoreOptions {
   /**
    * The number of blocks within which every transaction that the store lacks expires. No older payment is reported as

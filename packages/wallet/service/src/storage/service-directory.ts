@@ -12,7 +12,7 @@ export function storeDirectoryOf(directory: string): string {
   return join(directory, "wallet");
 }
 
-/** Returns the path of the SQLite file inside a store directory. Releases 0.2 and 0.3 did not create it. */
+/** Returns the path of the SQLite file inside a store directory. */
 export function databaseFileOf(storeDirectory: string): string {
   return join(storeDirectory, "wallet.sqlite");
 }

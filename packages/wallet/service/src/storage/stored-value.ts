@@ -1,7 +1,7 @@
 import { utf8 } from "@mobilecoin-ts/crypto";
-import { readJson, type Shape } from "@mobilecoin-ts/documents";
+import { readJson, record, type Shape } from "@mobilecoin-ts/documents";
 import type { WalletEngine } from "../model/engine.ts";
-import { jsonLine } from "../model/shapes.ts";
+import { decimal, jsonLine } from "../model/shapes.ts";
 
 export type EngineRecords = WalletEngine["records"];
 
@@ -39,4 +39,9 @@ export class StoredValue<T> {
   #read(bytes: Uint8Array | undefined): T | undefined {
     return bytes === undefined ? undefined : readJson(new TextDecoder().decode(bytes), this.#shape);
   }
+}
+
+/** Returns the only record of a kind, which holds named numbers. */
+export function openNumbers(records: EngineRecords, kind: string): StoredValue<ReadonlyMap<string, bigint>> {
+  return new StoredValue<ReadonlyMap<string, bigint>>(records, [kind, ""], record(decimal));
 }

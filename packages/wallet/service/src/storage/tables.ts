@@ -213,3 +213,7 @@ export class Tables {
     );
   }
 }
+
+export function toAddressEntry(tables: Tables, account: string, seq: number, value: AddressRecord) {
+  return { key: tables.hash("address", value.spendPublicKey), account, seq, value };
+}

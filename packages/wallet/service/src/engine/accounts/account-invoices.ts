@@ -12,8 +12,8 @@ import type { AccountKeys } from "../../model/records/account-record.ts";
 import { findEndTime, hashInvoiceOwner } from "../../model/records/invoice-record.ts";
 import { type Connection, collect, type Read, read, stream } from "../../storage/database/program.ts";
 import { BATCH_SIZE, mapEntries } from "../../storage/database/table.ts";
+import { InvoiceIndex } from "../../storage/invoice-index.ts";
 import type { Tables } from "../../storage/tables.ts";
-import { InvoiceIndex } from "../indexing/invoice-index.ts";
 import type { AccountWallet } from "../wallet/account-wallet.ts";
 import type { TrackedSubaddresses } from "./tracked-subaddresses.ts";
 

@@ -1,15 +1,15 @@
 /**
- * An account's stored subaddresses may exceed what the service can search, because they were stored over a ledger or by
- * an earlier release. Such an account always opens, and reports that it is incomplete. A request that would exceed the
- * limit is rejected before anything is stored.
+ * An account's stored subaddresses may exceed what the service can search, for example if they were stored over a
+ * ledger. Such an account always opens, and reports that it is incomplete. A request that would exceed the limit
+ * is rejected before anything is stored.
  */
 
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { WalletServiceError } from "../../model/error.ts";
 import type { LedgerReads } from "../../model/ledger-reads.ts";
 import type { AccountRecord } from "../../model/records/account-record.ts";
+import type { InvoiceWatch } from "../../storage/invoice-index.ts";
 import type { AddressOwner } from "../indexing/assigned-addresses.ts";
-import type { InvoiceWatch } from "../indexing/invoice-index.ts";
 import { isInvisibleToFog, requireVisibleToFog } from "./admission.ts";
 
 /** A range of subaddress indices. Both bounds are inclusive. */

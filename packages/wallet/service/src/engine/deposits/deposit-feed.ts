@@ -9,11 +9,11 @@ import { type DepositRecord, depositRecordOf } from "../../model/records/deposit
 import { hashInvoice, hashInvoiceOwner } from "../../model/records/invoice-record.ts";
 import type { PlacedTxo } from "../../model/records/own-txo.ts";
 import { type Read, read, type Write } from "../../storage/database/program.ts";
+import { appendDeposits, hashDeposit } from "../../storage/deposit-entries.ts";
+import { InvoiceIndex } from "../../storage/invoice-index.ts";
 import type { StoredDeposit } from "../../storage/tables.ts";
 import type { IndexContext } from "../indexing/account-index.ts";
 import type { BlockClassifier, Verdict } from "../indexing/block-classifier.ts";
-import { InvoiceIndex } from "../indexing/invoice-index.ts";
-import { hashDeposit } from "../indexing/output-index.ts";
 import type { AccountWallet, OpenedAccount } from "../wallet/account-wallet.ts";
 import type { DepositTimes } from "./deposit-times.ts";
 import { FeedOrder } from "./feed-order.ts";
@@ -263,7 +263,7 @@ export class DepositFeed {
     }
     for (const [account, own] of Map.groupBy(decided, ({ opened }) => opened.index.key))
       yield* tables.unclassified.remove(account, own.map(hash));
-    const added = yield* this.#order.append(records, invoices);
+    const added = yield* appendDeposits(this.#context.tables, records, invoices);
     for (const [owner, paid] of Map.groupBy(paidInvoices, ({ owner }) => owner))
       yield* new InvoiceIndex(tables).update(
         owner,

@@ -5,6 +5,7 @@ import type { DepositRecord } from "../../model/records/deposit-record.ts";
 import { runSync, type Write } from "../../storage/database/program.ts";
 import { migrate } from "../../storage/database/schema.ts";
 import { SqliteConnection } from "../../storage/database/sqlite.ts";
+import { appendDeposits } from "../../storage/deposit-entries.ts";
 import { Tables } from "../../storage/tables.ts";
 import { FeedOrder } from "./feed-order.ts";
 
@@ -27,10 +28,15 @@ function feedOf(deposits: readonly (number | DepositRecord)[], isSynced = true) 
   const run = <T>(program: Write<T>) => runSync(program, (step) => connection.execute(step));
   const order = new FeedOrder(tables, () => ({ hasCompleteFeeds: isSynced }));
   run(migrate("sqlite"));
-  const entries = run(order.append(deposits.map((one) => (typeof one === "number" ? deposit(one) : one))));
+  const entries = run(
+    appendDeposits(
+      tables,
+      deposits.map((one) => (typeof one === "number" ? deposit(one) : one)),
+    ),
+  );
   return {
     lastCursor: entries.at(-1)?.cursor,
-    append: (record: DepositRecord) => run(order.append([record])),
+    append: (record: DepositRecord) => run(appendDeposits(tables, [record])),
     read: (after: string | undefined, limit: number) => run(order.read(after, limit)),
   };
 }

@@ -2,11 +2,8 @@ import { LruMap } from "@mobilecoin-ts/runtime";
 import type { DepositCursor } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
 import { type FeedStatus, findReasonToWait } from "../../model/feed-status.ts";
-import type { DepositRecord } from "../../model/records/deposit-record.ts";
-import { collect, type Read, type Write } from "../../storage/database/program.ts";
+import { collect, type Read } from "../../storage/database/program.ts";
 import { BATCH_SIZE, mapEntries } from "../../storage/database/table.ts";
-import type { StoredDeposit, Tables } from "../../storage/tables.ts";
-import { hashDeposit } from "../indexing/output-index.ts";
 import {
   type Detour,
   formatCursor,
@@ -15,8 +12,11 @@ import {
   type ReceivedSet,
   toDigest,
   weightOf,
-} from "./cursor.ts";
-import { type FeedRow, hasKeyPrefix, lengthsToTry, reorder } from "./reorder.ts";
+} from "../../storage/deposit-cursor.ts";
+import { advance, readPosition } from "../../storage/deposit-entries.ts";
+import { endsAt } from "../../storage/migrations/released-cursors.ts";
+import type { StoredDeposit, Tables } from "../../storage/tables.ts";
+import { type FeedRow, lengthsToTry, reorder } from "./reorder.ts";
 
 /**
  * The maximum number of cursor positions to cache. The cache is for cursors issued by feeds that order the deposits
@@ -48,30 +48,6 @@ export class FeedOrder {
   constructor(tables: Tables, readStatus: () => FeedStatus = () => ({})) {
     this.#tables = tables;
     this.#readStatus = readStatus;
-  }
-
-  /**
-   * Appends the deposits that are not in the feed yet, and returns their entries.
-   *
-   * @param invoices The `hashInvoice` value of each deposit that is on an invoice's subaddress.
-   */
-  *append(
-    records: readonly DepositRecord[],
-    invoices?: ReadonlyMap<DepositRecord, string>,
-  ): Write<readonly StoredDeposit[]> {
-    const { deposits } = this.#tables;
-    const added = new Map(records.map((record) => [hashDeposit(this.#tables, record.publicKey), record]));
-    for (const { key } of yield* deposits.find({ key: [...added.keys()] })) added.delete(key);
-    if (added.size === 0) return [];
-    const [last] = yield* deposits.take({}, 1, "desc");
-    let position = readPosition(last?.value);
-    const entries = Array.from(added, ([key, record]) => {
-      position = advance(position, record);
-      const hashes = { invoice: invoices?.get(record) ?? null };
-      return { key, seq: position.count - 1, hashes, value: { record, cursor: formatCursor(position) } };
-    });
-    yield* deposits.put(entries);
-    return entries.map(({ value }) => value);
   }
 
   /**
@@ -123,7 +99,7 @@ export class FeedOrder {
     if (typeof cached === "object") return cached;
     const length = yield* this.#tables.deposits.findEnd();
     const reasonToWait = findReasonToWait(status);
-    // A count that matches by chance would resolve a legacy cursor to the wrong position, so legacy cursors are
+    // A count that matches by chance would resolve a cursor without a digest to the wrong position, so such a cursor is
     // resolved only when the feed is complete.
     if (cached !== length && mark.count <= length && ("digest" in mark || reasonToWait === undefined)) {
       const position = yield* this.#search(mark, detour);
@@ -138,10 +114,7 @@ export class FeedOrder {
     if (last === undefined) return undefined;
     const { record } = last.value;
     const position = readPosition(last.value);
-    const isMatch =
-      "digest" in mark
-        ? mark.digest === position.digest
-        : record.globalIndex === undefined && hasKeyPrefix(record, mark);
+    const isMatch = "digest" in mark ? mark.digest === position.digest : endsAt(mark, record);
     return isMatch ? position : undefined;
   }
 
@@ -165,15 +138,6 @@ export class FeedOrder {
     }
     return undefined;
   }
-}
-
-function readPosition(last: StoredDeposit | undefined): ReceivedSet {
-  const mark = last && parseCursor(last.cursor)?.mark;
-  return mark !== undefined && "digest" in mark ? mark : { count: 0, digest: 0n };
-}
-
-function advance({ count, digest }: ReceivedSet, record: DepositRecord): ReceivedSet {
-  return { count: count + 1, digest: toDigest(digest + weightOf(record)) };
 }
 
 function totalWeight(records: readonly FeedRow[]): bigint {

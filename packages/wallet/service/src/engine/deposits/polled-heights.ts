@@ -6,9 +6,9 @@ import { list, struct, u32 } from "@mobilecoin-ts/documents";
 import { wallClock } from "@mobilecoin-ts/runtime";
 import { decimal } from "../../model/shapes.ts";
 import { read } from "../../storage/database/program.ts";
+import { InvoiceIndex } from "../../storage/invoice-index.ts";
 import { type EngineRecords, StoredValue } from "../../storage/stored-value.ts";
 import type { IndexContext } from "../indexing/account-index.ts";
-import { InvoiceIndex } from "../indexing/invoice-index.ts";
 
 const MAX_POLLS = 1_000;
 

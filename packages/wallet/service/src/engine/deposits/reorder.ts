@@ -2,9 +2,10 @@
  * Finds the deposits that a cursor identifies when this feed orders them differently from the feed that issued the
  * cursor.
  */
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+
 import type { DepositRecord } from "../../model/records/deposit-record.ts";
-import { type LegacyMark, type Mark, type ReceivedSet, toDigest, weightOf } from "./cursor.ts";
+import { type Mark, type ReceivedSet, toDigest, weightOf } from "../../storage/deposit-cursor.ts";
+import { findReleasedSet } from "../../storage/migrations/released-cursors.ts";
 
 /** The fields of a deposit that determine which cursors cover it. */
 export type FeedRow = Pick<DepositRecord, "publicKey" | "blockIndex" | "globalIndex" | "isOwnTransfer">;
@@ -23,7 +24,7 @@ export function reorder(rows: readonly FeedRow[], mark: Mark): readonly number[]
   const received =
     "digest" in mark
       ? (findSet(rows, sorted, mark) ?? findRange(rows, sorted, mark))
-      : findLegacy(rows, sorted, mark);
+      : findReleasedSet(rows, sorted, mark);
   if (received === undefined) return undefined;
   const isReceived = new Set(received);
   return [...received, ...positions.filter((position) => !isReceived.has(position))];
@@ -39,10 +40,6 @@ export function lengthsToTry(rows: readonly FeedRow[]): readonly number[] {
     if (compareInLedger(rows[i - 1]!, rows[i]!) > 0) lengths.push(i);
   }
   return lengths;
-}
-
-export function hasKeyPrefix({ publicKey }: FeedRow, { keyPrefix }: LegacyMark): boolean {
-  return bytesToHex(publicKey.subarray(0, 8)) === keyPrefix;
 }
 
 /**
@@ -82,22 +79,7 @@ function findRange(rows: readonly FeedRow[], sorted: readonly number[], { count,
   return undefined;
 }
 
-/**
- * Tries to match a cursor from release 0.2. That release omitted the account's own transfers, so the cursor is
- * accepted if its count matches the deposits in the ledger without those transfers. A count that includes the transfers
- * is rejected, because the difference could also be caused by deposits that are missing from this feed.
- */
-function findLegacy(rows: readonly FeedRow[], sorted: readonly number[], mark: LegacyMark) {
-  const last = sorted.findIndex((position) => hasKeyPrefix(rows[position]!, mark));
-  const all = sorted.slice(0, last + 1);
-  const listed = all.filter((position, i) => i === last || !rows[position]!.isOwnTransfer);
-  return listed.length === mark.count ? listed : undefined;
-}
-
-/**
- * Compares deposits by their position in the ledger. Records from release 0.2 have no global index, so they keep
- * their existing order within a block.
- */
+/** Compares deposits by their position in the ledger. Records without a global index keep their order within a block. */
 function compareInLedger(a: FeedRow, b: FeedRow): number {
   return Number(a.blockIndex - b.blockIndex) || Number((a.globalIndex ?? -1n) - (b.globalIndex ?? -1n));
 }

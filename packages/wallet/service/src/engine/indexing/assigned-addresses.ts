@@ -8,7 +8,7 @@ import { WalletServiceError } from "../../model/error.ts";
 import type { AccountKeys } from "../../model/records/account-record.ts";
 import { type Connection, type Listing, type Read, read, stream } from "../../storage/database/program.ts";
 import { BATCH_SIZE, mapEntries, Window } from "../../storage/database/table.ts";
-import type { AddressRecord, Tables } from "../../storage/tables.ts";
+import { type AddressRecord, type Tables, toAddressEntry } from "../../storage/tables.ts";
 
 /** The comments that full-service puts on the addresses that it assigns automatically. */
 const FIRST_COMMENTS = ["Main", "Legacy Change"];
@@ -234,10 +234,6 @@ export function addressOf({ keys, mainAddress }: AddressOwner, index: bigint): P
 /** Finds an assigned address in all accounts by its 32-byte spend public key. */
 export function findAddressRows(tables: Tables, spendPublicKey: Uint8Array) {
   return tables.addresses.find({ key: tables.hash("address", spendPublicKey) });
-}
-
-export function toAddressEntry(tables: Tables, account: string, seq: number, value: AddressRecord) {
-  return { key: tables.hash("address", value.spendPublicKey), account, seq, value };
 }
 
 export function indexRequired(): WalletServiceError {

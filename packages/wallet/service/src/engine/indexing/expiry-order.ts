@@ -13,8 +13,8 @@ import { type FeedStatus, findReasonToWait } from "../../model/feed-status.ts";
 import type { LogicalClock } from "../../model/records/invoice-record.ts";
 import { type Connection, collect, read, type Write } from "../../storage/database/program.ts";
 import { mapEntries, type Where } from "../../storage/database/table.ts";
+import { InvoiceIndex, type InvoiceRow } from "../../storage/invoice-index.ts";
 import type { Tables } from "../../storage/tables.ts";
-import { InvoiceIndex, type InvoiceRow } from "./invoice-index.ts";
 
 /** A row's sequence number is its logical time times this number, plus its position among the rows with that time. */
 const POSITIONS_PER_SECOND = 1_000_000;

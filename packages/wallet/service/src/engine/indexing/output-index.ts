@@ -5,6 +5,7 @@ import { isPlaced, type OwnTxo, type PlacedTxo, stateOf } from "../../model/reco
 import { txoIdOf } from "../../model/txo-id.ts";
 import type { Listing, Read, Write } from "../../storage/database/program.ts";
 import type { Where, Window } from "../../storage/database/table.ts";
+import { hashDeposit } from "../../storage/deposit-entries.ts";
 import type { Tables } from "../../storage/tables.ts";
 import { mayBeDeposit } from "./block-classifier.ts";
 import { addToSubaddresses } from "./totals.ts";
@@ -155,11 +156,6 @@ export function findOutput(tables: Tables, by: TxoKey) {
   return tables.outputs.find(
     "id" in by ? { id: tables.hash("output id", by.id) } : { key: tables.hash("output", by.publicKey) },
   );
-}
-
-/** Returns the key of an output's row in the tables of deposits and unclassified outputs. */
-export function hashDeposit(tables: Tables, publicKey: Uint8Array): string {
-  return tables.hash("deposit", publicKey);
 }
 
 function isSpent(txo: OwnTxo): txo is PlacedTxo {

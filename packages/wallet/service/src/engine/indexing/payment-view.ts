@@ -25,6 +25,7 @@ import type { LedgerReads } from "../../model/ledger-reads.ts";
 import type { LogOutput, LogRecord } from "../../model/records/log-record.ts";
 import type { OwnTxo } from "../../model/records/own-txo.ts";
 import { txoIdOf } from "../../model/txo-id.ts";
+import { isPaidOnlyInLog } from "../../storage/migrations/released-logs.ts";
 import type { PaymentFacts } from "../../storage/tables.ts";
 import { type AddressOwner, addressOf } from "./assigned-addresses.ts";
 
@@ -85,8 +86,7 @@ export function describePayment(
   const { status, attempts, transactionOutputs } = payment;
   // A log describes a transaction, and a payment that waits for change gets one only when the wait succeeds.
   if (!earlier && !built && (status.state === "waiting" || status.state === "void")) return undefined;
-  // Release 0.3 recorded only in the log that an equivalent transaction had paid a void payment.
-  if (earlier?.status === "succeeded" && status.state !== "paid") return earlier;
+  if (earlier && isPaidOnlyInLog(earlier, status.state)) return earlier;
   const candidates = txOuts ?? earlier?.outputs.map(({ txOut }) => txOut) ?? [];
   const own = candidates.filter((txOut) =>
     transactionOutputs.some((one) => equalBytes(one.publicKey, txOut.publicKey)),

@@ -2,8 +2,8 @@
 
 import { encodePrintable } from "@mobilecoin-ts/account";
 import type { Invoice } from "../../model/engine.ts";
+import { measureFunding } from "../../model/funding.ts";
 import { findEndTime } from "../../model/records/invoice-record.ts";
-import { measureFunding } from "../indexing/funding.ts";
 
 export const INVOICE_STATES = [
   "open",

@@ -11,15 +11,15 @@ import type {
   SyncStatus,
 } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
+import { measureFunding } from "../../model/funding.ts";
 import type { Funding, InvoiceFilter } from "../../model/invoice-filter.ts";
 import { deriveInvoice, findEndTime } from "../../model/records/invoice-record.ts";
 import { type Connection, type Read, read } from "../../storage/database/program.ts";
 import { BATCH_SIZE } from "../../storage/database/table.ts";
+import { InvoiceIndex, type InvoiceRow } from "../../storage/invoice-index.ts";
 import type { Tables } from "../../storage/tables.ts";
 import type { ManagedAccount } from "../accounts/managed-account.ts";
 import { ExpiryOrder } from "../indexing/expiry-order.ts";
-import { measureFunding } from "../indexing/funding.ts";
-import { InvoiceIndex, type InvoiceRow } from "../indexing/invoice-index.ts";
 import type { ChainProblem } from "../ledger/chain-guard.ts";
 import { accountNotFound } from "../views/queries.ts";
 import type { AccountWallet } from "../wallet/account-wallet.ts";

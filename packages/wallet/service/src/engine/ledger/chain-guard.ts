@@ -56,8 +56,8 @@ export class ChainGuard {
   /**
    * Loads the checkpoint and runs the first comparison.
    *
-   * @param deposits The stored deposits. The newest one covers blocks that were scanned without a checkpoint: offline,
-   * over Fog, or by an earlier release.
+   * @param deposits The stored deposits. The newest one covers blocks that were scanned without a checkpoint, such as
+   * offline or over Fog.
    */
   async start(deposits: readonly (Landmark | undefined)[]): Promise<void> {
     const checkpoint = await this.#checkpoint.get();

@@ -85,7 +85,7 @@ export interface WalletOwner {
   readonly firstBlock: bigint;
   /** Whether the account may have received funds before `firstBlock`. */
   readonly hasUnscannedPast: boolean;
-  /** The stored start of the verified scan. For an account that release 0.8 imported, it can be after `firstBlock`. */
+  /** The stored start of the verified scan. It can be after `firstBlock`. */
   readonly startingBlock: bigint | undefined;
   readonly subaddresses: readonly Subaddresses[];
   readonly earlierSubaddresses: OpenWalletOptions["earlierSubaddresses"];
@@ -112,7 +112,7 @@ export interface OpenedAccount extends AddressOwner {
 /** An account's SDK wallet. It passes every change that the wallet reports on to the unspent outputs and the tables. */
 export class AccountWallet {
   owner: Pick<WalletOwner, "id" | "keys" | "mainAddress" | "firstBlock" | "external">;
-  /** Whether a background scan has yet to add earlier blocks, such as those that release 0.8 skipped. They may contain any payment. */
+  /** Whether a background scan has yet to add earlier blocks. They may contain any payment. */
   skipsBlocks: boolean;
   readonly wallet: OpenWallet;
   readonly txos: AccountTxos;

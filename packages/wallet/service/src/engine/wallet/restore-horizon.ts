@@ -1,22 +1,9 @@
-/**
- * A restored store lacks the transactions that the lost service built after the backup. That service may have retried any
- * payment that it knew until the moment of the restore, so those transactions have all expired only at the block count of
- * the restore plus the longest transaction lifetime. That block count is called the horizon.
- *
- * A node or a ledger may lag, so a block counts as later than the restore only if its timestamp shows that or, if it has
- * none, if a quorum has reported a height below it.
- */
-import { record } from "@mobilecoin-ts/documents";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Store } from "@mobilecoin-ts/sdk";
 import { type BlockCount, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";
 import type { LogRecord } from "../../model/records/log-record.ts";
-import { decimal } from "../../model/shapes.ts";
-import { RESTORE_MARK, type RestoreMark, readMark } from "../../storage/restore-mark.ts";
-import { type EngineRecords, StoredValue } from "../../storage/stored-value.ts";
-
-/** The key of the horizon that applies to all payments. No idempotency key is blank. */
-const ALL = "";
+import { ALL_PAYMENTS, RESTORE_MARK, type RestoreMark, readMark } from "../../storage/restore-mark.ts";
+import { type EngineRecords, openNumbers, type StoredValue } from "../../storage/stored-value.ts";
 
 /** The shortest lifetime that a store records, in blocks. It is the default lifetime of every API. */
 const MIN_LIFETIME = 50n;
@@ -36,7 +23,7 @@ class StoredNumbers<Name extends string> {
   #values: ReadonlyMap<string, bigint> = new Map();
 
   constructor(records: EngineRecords, kind: string) {
-    this.#stored = new StoredValue<ReadonlyMap<string, bigint>>(records, [kind, ""], record(decimal));
+    this.#stored = openNumbers(records, kind);
   }
 
   get names(): readonly string[] {
@@ -89,19 +76,11 @@ export class RestoreHorizon {
   /**
    * Reads the stored state, and applies a restore mark. Call it before any account is opened.
    *
-   * @param hasAccounts Whether the store has accounts, and so may have built transactions.
    * @param defaultLifetime The lifetime of the service's transactions, if it is configured.
    */
-  async load(hasAccounts: boolean, defaultLifetime = 0n): Promise<void> {
-    const restores = this.#restores;
-    for (const stored of [this.#horizons, this.#start, restores]) await stored.load();
+  async load(defaultLifetime = 0n): Promise<void> {
+    for (const stored of [this.#horizons, this.#start, this.#restores]) await stored.load();
     const mark = await this.#store.get(RESTORE_MARK);
-    if (restores.get("count") === undefined) {
-      // Release 0.4 recorded neither restores nor lifetimes.
-      const count = this.#horizons.get(ALL) === undefined ? 0n : 1n;
-      const isUsed = hasAccounts || mark !== undefined;
-      await restores.update({ count, assumed: isUsed ? MAX_TOMBSTONE_BLOCKS : undefined });
-    }
     await this.#raiseLifetime(max(MIN_LIFETIME, defaultLifetime));
     if (mark === undefined) return;
     await this.#applyMark(readMark(mark));
@@ -121,7 +100,7 @@ export class RestoreHorizon {
 
   /** The idempotency keys that have a horizon of their own. */
   get keys(): readonly string[] {
-    return this.#horizons.names.filter((key) => key !== ALL);
+    return this.#horizons.names.filter((key) => key !== ALL_PAYMENTS);
   }
 
   /**
@@ -164,7 +143,7 @@ export class RestoreHorizon {
   ): Promise<boolean> {
     await this.correct(blockCount);
     if (this.#restores.get("marked") || this.countRemaining(blockCount) !== undefined) return true;
-    return tombstone <= (this.#horizons.get(ALL) ?? 0n) && hasOutput();
+    return tombstone <= (this.#horizons.get(ALL_PAYMENTS) ?? 0n) && hasOutput();
   }
 
   /**
@@ -186,7 +165,7 @@ export class RestoreHorizon {
     if (!this.isProvisional) return;
     await this.#updates.run(async () => {
       const [time, lifetime] = [this.#start.get("time"), this.#start.get("lifetime")];
-      const horizon = this.#horizons.get(ALL);
+      const horizon = this.#horizons.get(ALL_PAYMENTS);
       if (time === undefined || lifetime === undefined || horizon === undefined) return;
       const quorum = this.#quorumHeight;
       if (quorum !== this.#start.get("quorum")) await this.#start.update({ quorum });
@@ -197,7 +176,7 @@ export class RestoreHorizon {
         const signedAt = await this.#chain.readTimestamp(next);
         if (signedAt ? signedAt >= time : next + lifetime >= this.#undatedHorizon) break;
       }
-      if (next + lifetime > horizon) await this.#horizons.update({ [ALL]: next + lifetime });
+      if (next + lifetime > horizon) await this.#horizons.update({ [ALL_PAYMENTS]: next + lifetime });
       if (next < blockCount) await this.#start.update(NO_START);
     });
   }
@@ -225,9 +204,9 @@ export class RestoreHorizon {
       // The blocks that arrived during the first sync count as part of the wait.
       const { height, time } = quorum && quorum.height < known ? quorum : { height: known, time: readTime() };
       // The backup may have been taken during the wait after an earlier restore.
-      const lifetime = max(marked, (this.#horizons.get(ALL) ?? 0n) - height);
+      const lifetime = max(marked, (this.#horizons.get(ALL_PAYMENTS) ?? 0n) - height);
       await this.#start.update(lifetime > 0n ? { height, lifetime, time, quorum: quorum?.height } : NO_START);
-      await this.#horizons.update({ [ALL]: height + lifetime });
+      await this.#horizons.update({ [ALL_PAYMENTS]: height + lifetime });
       await this.#restores.update({ marked: undefined });
     });
   }
@@ -247,7 +226,7 @@ export class RestoreHorizon {
 
   /** Returns the horizon of all payments, including the corrections that `set` and `correct` are expected to make. */
   #predictHorizon(blockCount: BlockCount): BlockCount {
-    const [stored, marked] = [this.#horizons.get(ALL), this.#restores.get("marked")];
+    const [stored, marked] = [this.#horizons.get(ALL_PAYMENTS), this.#restores.get("marked")];
     if (marked !== undefined)
       return max(stored, (this.#quorum?.height ?? max(blockCount, this.#chain.knownBlockCount())) + marked);
     const isPredictable = this.isProvisional && (this.#isUndated || this.#quorumHeight !== undefined);
@@ -270,7 +249,7 @@ export class RestoreHorizon {
       assumed,
       longest: max(lifetime, restores.get("longest")),
     });
-    await this.#horizons.update({ [ALL]: undefined });
+    await this.#horizons.update({ [ALL_PAYMENTS]: undefined });
   }
 
   #raiseLifetime(longest: bigint): Promise<void> {

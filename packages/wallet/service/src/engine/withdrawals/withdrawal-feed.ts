@@ -12,8 +12,14 @@ import { type FeedStatus, findReasonToWait } from "../../model/feed-status.ts";
 import { type LogRecord, transactionLogOf } from "../../model/records/log-record.ts";
 import { type Read, read, stream, type Write } from "../../storage/database/program.ts";
 import { mapEntries } from "../../storage/database/table.ts";
+import {
+  formatCursor,
+  parseCursor,
+  type ReceivedSet,
+  toDigest,
+  weightOf,
+} from "../../storage/deposit-cursor.ts";
 import type { QueuedWithdrawal } from "../../storage/tables.ts";
-import { formatCursor, parseCursor, type ReceivedSet, toDigest, weightOf } from "../deposits/cursor.ts";
 import { enqueueWithdrawal, hashEvent, nameEvent, nameOutcome } from "../indexing/withdrawal-queue.ts";
 import type { LogsContext } from "../payments/payment-logs.ts";
 

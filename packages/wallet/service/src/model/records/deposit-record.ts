@@ -16,12 +16,9 @@ export interface DepositRecord {
   readonly receivedAt: bigint | undefined;
   /** For an invoice payment, the latest time at which the nodes did not have its block yet, in Unix seconds. */
   readonly absentAt?: number | undefined;
-  /** The output's position in the ledger. Undefined in records written by release 0.2. */
+  /** The output's position in the ledger, if it was recorded. */
   readonly globalIndex: bigint | undefined;
-  /**
-   * Whether the receiving account appears to have sent the transaction itself. Release 0.2 omitted deposits from
-   * transactions that the service had built.
-   */
+  /** Whether the receiving account appears to have sent the transaction itself. */
   readonly isOwnTransfer: boolean;
 }
 

@@ -1,10 +1,10 @@
 import { mkdirSync, rmSync } from "node:fs";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { syncDirectory } from "@mobilecoin-ts/runtime/files";
 import { renameWithRetry } from "@mobilecoin-ts/runtime/internal/rename";
 import type { Store } from "@mobilecoin-ts/sdk";
 import { fillLmdbStore, lmdbStore, readLmdbStore, type StoredRecord } from "@mobilecoin-ts/sdk/files";
 import { WalletServiceError } from "../../model/error.ts";
-import { isInSqlite, rejectRetiredStore } from "../../storage/compat/released-directory.ts";
 import { exportDatabase } from "../../storage/database/database-copy.ts";
 import { fillDatabase, readDatabase } from "../../storage/database/postgres.ts";
 import { stream } from "../../storage/database/program.ts";
@@ -12,6 +12,12 @@ import { RecordStore } from "../../storage/database/record-store.ts";
 import { SqliteConnection } from "../../storage/database/sqlite.ts";
 import { WalletDatabase } from "../../storage/database/wallet-database.ts";
 import { changePassphrase, KEYRING_NAME, reencryptKeyring } from "../../storage/keyring.ts";
+import { digestEngineStore, IMPORT_MARK, readEngineStore } from "../../storage/migrations/engine-store.ts";
+import {
+  isInSqlite,
+  readLmdbRecord,
+  rejectRetiredStore,
+} from "../../storage/migrations/released-directory.ts";
 import { createMark, RESTORE_MARK, type RestoreOptions } from "../../storage/restore-mark.ts";
 import {
   databaseFileOf,
@@ -76,9 +82,51 @@ export async function restoreWalletService(
     }
     yield mark;
   }
-  if (typeof location === "string") return restoreDirectory(listRecords(), location);
+  await fill(location, listRecords());
+}
+
+/**
+ * Copies the store that `openEngine({ store })` wrote into a directory or database that has no wallet yet. The service
+ * then opens it with the same passphrase, and resumes its pending payments. The source is not changed or closed, and no
+ * program may use it afterwards.
+ *
+ * The copy appears only once it is complete. Repeating the call with the same source does nothing, even after the
+ * service has used the copy.
+ *
+ * @throws WalletServiceError `FolderTaken` if the location has another wallet, or if the source has changed since it was
+ * imported; `InUse` if the source changes during the call; `FolderEmpty`, `StoreDamaged`; the source's errors.
+ */
+export async function importEngineStore(store: Store, location: StoreLocation): Promise<void> {
+  const mark = await digestEngineStore(store);
+  if (!(await walletServiceExists(location))) return fill(location, readEngineStore(store, mark));
+
+  const stored = await readRecord(location, IMPORT_MARK);
+  if (stored !== undefined && equalBytes(stored, mark)) return;
+  const place = typeof location === "string" ? location : "the database";
+  throw new WalletServiceError(
+    "FolderTaken",
+    stored === undefined
+      ? `${place} already contains a wallet: import into a new directory or database; nothing was changed`
+      : `${place} already contains an import of another store, or of this store before it changed: keep using that wallet, or import into a new directory or database; nothing was changed`,
+  );
+}
+
+/** Writes records to a directory or database that has no wallet. Either all of them appear, or none. */
+async function fill(location: StoreLocation, records: AsyncIterable<StoredRecord>): Promise<void> {
+  if (typeof location === "string") return fillDirectory(location, records);
   await using database = new WalletDatabase(location.databaseUrl);
-  await fillDatabase(database, listRecords());
+  await fillDatabase(database, records);
+}
+
+async function readRecord(location: StoreLocation, name: string): Promise<Uint8Array | undefined> {
+  if (typeof location === "string") {
+    using connection = await openIfMigrated(location);
+    return await (connection
+      ? new RecordStore(connection).get(name)
+      : readLmdbRecord(storeDirectoryOf(location), name));
+  }
+  await using database = new WalletDatabase(location.databaseUrl);
+  return await database.get(name);
 }
 
 /**
@@ -98,8 +146,8 @@ export async function markWalletServiceRestored(
   await database.use("write", (session) => session.query(PUT_RECORD, [name, bytes]));
 }
 
-/** Writes the records to LMDB, where `openEngine` can use them too. The service moves them to SQLite when it starts. */
-async function restoreDirectory(records: AsyncIterable<StoredRecord>, directory: string): Promise<void> {
+/** Writes the records to LMDB. The service moves them to SQLite when it starts, and verifies that copy. */
+async function fillDirectory(directory: string, records: AsyncIterable<StoredRecord>): Promise<void> {
   using lock = new DisposableStack();
   lock.adopt(lockDirectory(directory), (taken) => taken.close());
   const target = storeDirectoryOf(directory);

@@ -2,13 +2,13 @@ import { mkdirSync } from "node:fs";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { type EngineOptions, openEngineOn } from "../../engine/open-engine.ts";
 import type { WalletEngine } from "../../model/engine.ts";
+import { migrate } from "../../storage/database/schema.ts";
+import { SqliteConnection } from "../../storage/database/sqlite.ts";
 import {
   copyReleasedStore,
   isInSqlite,
   retireReleasedStore,
-} from "../../storage/compat/released-directory.ts";
-import { migrate } from "../../storage/database/schema.ts";
-import { SqliteConnection } from "../../storage/database/sqlite.ts";
+} from "../../storage/migrations/released-directory.ts";
 import { databaseFileOf, storeDirectoryOf } from "../../storage/service-directory.ts";
 
 /**

@@ -32,7 +32,7 @@ const MIGRATIONS: readonly (() => Write<void>)[] = [
   function* () {
     yield* createTable("withdrawals", ["seq", "id"]);
     yield* createTable("withdrawal_queue", ["seq"]);
-    // The columns need the store's key, so `indexOlderInvoices` fills them in.
+    // The columns need the store's key, so `upgradeStore` fills them in.
     for (const name of ["address", "expiry", "funding", "watch"]) {
       yield builder.schema
         .alterTable(qualify("invoices"))

@@ -134,7 +134,7 @@ export const WEBHOOK_ROUTES = [
     response: object({ secret: described(text, about.webhookSecret) }),
     async handle({ id, overlap_seconds }, { webhooks, guard, key, call }) {
       const secret = await webhooks.rotate(id, 1000 * overlap_seconds);
-      // Earlier releases cannot open an audit log that has a new action.
+      // A rotation has no action of its own: see `ACTIONS`.
       await guard.log.add({ by: key.id, action: "called", method: call.method, subject: id });
       return { secret };
     },

@@ -1,22 +1,10 @@
-/**
- * The rows of invoices. Every index column is a function of an invoice's record and its deposits, and is rewritten in the
- * transaction that changes either. No query therefore needs to read the invoices that it does not return.
- */
-import type { Logger } from "@mobilecoin-ts/service";
-import type { Funding, InvoiceFilter } from "../../model/invoice-filter.ts";
-import type { Invoice, InvoiceRecord } from "../../model/invoices.ts";
-import { Progress } from "../../model/progress.ts";
-import { findEndTime, hashInvoice } from "../../model/records/invoice-record.ts";
-import {
-  type Connection,
-  type Listing,
-  type Read,
-  read,
-  type Write,
-} from "../../storage/database/program.ts";
-import { BATCH_SIZE, type FoundEntry, mapEntries, type Where } from "../../storage/database/table.ts";
-import type { Tables } from "../../storage/tables.ts";
-import { measureFunding } from "./funding.ts";
+import { measureFunding } from "../model/funding.ts";
+import type { Funding, InvoiceFilter } from "../model/invoice-filter.ts";
+import type { Invoice, InvoiceRecord } from "../model/invoices.ts";
+import { findEndTime, hashInvoice } from "../model/records/invoice-record.ts";
+import type { Listing, Read, Write } from "./database/program.ts";
+import { BATCH_SIZE, type FoundEntry, mapEntries, type Where } from "./database/table.ts";
+import type { Tables } from "./tables.ts";
 
 /** A stored invoice. Its `account` is a `hashInvoiceOwner` value. */
 export type InvoiceRow = Omit<FoundEntry<InvoiceRecord>, "row">;
@@ -157,21 +145,6 @@ export class InvoiceIndex {
 
   #hashWatch(owner: string, status: ReturnType<typeof findWatchStatus>): string {
     return this.#tables.hash("invoice watch", owner, status);
-  }
-}
-
-/** Fills in the index columns of the invoices that release 0.4 stored. It resumes after an interruption. */
-export async function indexOlderInvoices(
-  connection: Connection,
-  tables: Tables,
-  logger: Logger,
-): Promise<void> {
-  const progress = new Progress(logger, "indexing invoices");
-  for (;;) {
-    const rows = await read(connection, tables.invoices.take({ funding: "" }, BATCH_SIZE));
-    if (rows.length === 0) return;
-    await connection.transact(() => new InvoiceIndex(tables).put(rows));
-    progress.add(rows.length);
   }
 }
 

@@ -1,5 +1,5 @@
-import type { Funding } from "../../model/invoice-filter.ts";
-import type { Invoice } from "../../model/invoices.ts";
+import type { Funding } from "./invoice-filter.ts";
+import type { Invoice } from "./invoices.ts";
 
 type Terms = Pick<Invoice, "amount" | "expiresAt">;
 

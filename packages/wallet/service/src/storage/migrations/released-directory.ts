@@ -1,5 +1,5 @@
 /**
- * Releases 0.2 and 0.3, `openEngine` and a restore keep a directory's records in LMDB. The LMDB file is removed only after
+ * Releases 0.2 and 0.3, a restore and an import keep a directory's records in LMDB. The LMDB file is removed only after
  * its copy has been verified. A file with no data replaces it, so that those releases reject the directory instead of
  * starting with an empty wallet.
  */
@@ -29,7 +29,7 @@ const LMDB_FILE = "data.mdb";
 export async function isInSqlite(directory: string): Promise<boolean> {
   const path = databaseFileOf(directory);
   if (!statSync(path, { throwIfNoEntry: false })?.size) return false;
-  const keyring = await readKeyring(directory);
+  const keyring = await readLmdbRecord(directory, KEYRING_NAME);
   if (keyring === undefined || equalBytes(keyring, FENCE_KEYRING)) return true;
   using connection = new SqliteConnection(path);
   if (await isCopyOf(directory, connection)) return true;
@@ -49,7 +49,7 @@ export async function copyReleasedStore(
   passphrase: string,
   logger: Logger,
 ): Promise<void> {
-  if ((await readKeyring(directory)) === undefined) return;
+  if ((await readLmdbRecord(directory, KEYRING_NAME)) === undefined) return;
   const store = lmdbStore(directory);
   await openKeyring(store, passphrase).finally(() => store.close());
 
@@ -69,7 +69,7 @@ export async function copyReleasedStore(
 
 /** Replaces the LMDB file of a store directory, if any, with one that older releases reject. */
 export async function retireReleasedStore(directory: string): Promise<void> {
-  const keyring = await readKeyring(directory);
+  const keyring = await readLmdbRecord(directory, KEYRING_NAME);
   if (keyring !== undefined && equalBytes(keyring, FENCE_KEYRING)) return;
   const partial = join(directory, "fence.partial");
   rmSync(partial, { recursive: true, force: true });
@@ -97,10 +97,11 @@ export async function* rejectRetiredStore(records: AsyncIterable<StoredRecord>):
   }
 }
 
-async function readKeyring(directory: string): Promise<Uint8Array | undefined> {
+/** Reads a record from the LMDB file of a store directory, without creating that file. */
+export async function readLmdbRecord(directory: string, name: string): Promise<Uint8Array | undefined> {
   if (!existsSync(join(directory, LMDB_FILE))) return undefined;
   const store = lmdbStore(directory);
-  return store.get(KEYRING_NAME).finally(() => store.close());
+  return store.get(name).finally(() => store.close());
 }
 
 async function isCopyOf(directory: string, copy: SqliteConnection): Promise<boolean> {

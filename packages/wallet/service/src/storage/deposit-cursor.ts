@@ -1,5 +1,6 @@
 /** The formats of deposit cursors. A cursor identifies a set of deposits, so it has the same meaning in every store. */
-import type { DepositRecord } from "../../model/records/deposit-record.ts";
+import type { DepositRecord } from "../model/records/deposit-record.ts";
+import { formatReleasedMark, parseReleasedMark, type ReleasedMark } from "./migrations/released-cursors.ts";
 
 /** Identifies the set of deposits that a feed reader has received. */
 export interface ReceivedSet {
@@ -10,16 +11,7 @@ export interface ReceivedSet {
   readonly digest: bigint;
 }
 
-/**
- * A cursor in the format of release 0.2. It identifies only the number of deposits received and the last deposit.
- */
-export interface LegacyMark {
-  readonly count: number;
-  /** The first 8 bytes of the last deposit's public key, in hex. */
-  readonly keyPrefix: string;
-}
-
-export type Mark = ReceivedSet | LegacyMark;
+export type Mark = ReceivedSet | ReleasedMark;
 
 /**
  * Identifies an alternative order for the feed's first `length` rows. In this order, the deposits that `origin`
@@ -36,7 +28,6 @@ export interface ParsedCursor {
 }
 
 const RECEIVED_SET = /^([1-9]\d{0,14})\.([0-9a-f]{32})$/;
-const LEGACY_MARK = /^(\d{1,15})-([0-9a-f]{16})$/;
 const WITH_DETOUR = /^([^~]+)~([^~]+)~(\d{1,15})$/;
 
 const weightBytes = new DataView(new ArrayBuffer(16));
@@ -61,7 +52,7 @@ export function formatCursor(mark: Mark, detour?: Detour): string {
   const text =
     "digest" in mark
       ? `${mark.count}.${mark.digest.toString(16).padStart(32, "0")}`
-      : `${mark.count - 1}-${mark.keyPrefix}`;
+      : formatReleasedMark(mark);
   return detour === undefined ? text : `${text}~${formatCursor(detour.origin)}~${detour.length}`;
 }
 
@@ -77,7 +68,7 @@ export function parseCursor(cursor: string): ParsedCursor | undefined {
 
 function parseMark(text: string): Mark | undefined {
   const [, count, digest] = RECEIVED_SET.exec(text) ?? [];
-  if (digest !== undefined) return { count: Number(count), digest: BigInt(`0x${digest}`) };
-  const [, position, keyPrefix] = LEGACY_MARK.exec(text) ?? [];
-  return keyPrefix === undefined ? undefined : { count: Number(position) + 1, keyPrefix };
+  return digest === undefined
+    ? parseReleasedMark(text)
+    : { count: Number(count), digest: BigInt(`0x${digest}`) };
 }

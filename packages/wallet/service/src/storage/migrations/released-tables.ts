@@ -12,20 +12,19 @@ import { accountRecordCodec } from "../../model/records/account-record.ts";
 import { type DepositRecord, depositRecordCodec } from "../../model/records/deposit-record.ts";
 import { logRecordCodec } from "../../model/records/log-record.ts";
 import { accountIdOf } from "../../model/txo-id.ts";
-import { toAuditEntry } from "../../storage/audit-entries.ts";
-import { type Connection, read, type Write } from "../../storage/database/program.ts";
-import type { Entry, Table } from "../../storage/database/table.ts";
-import type { EngineRecords } from "../../storage/stored-value.ts";
-import { addressRecordCodec, type Tables } from "../../storage/tables.ts";
-import { FeedOrder } from "../deposits/feed-order.ts";
-import { toAddressEntry } from "../indexing/assigned-addresses.ts";
-import { hashDeposit } from "../indexing/output-index.ts";
+import { toAuditEntry } from "../audit-entries.ts";
+import { type Connection, read, type Write } from "../database/program.ts";
+import type { Entry, Table } from "../database/table.ts";
+import { appendDeposits, hashDeposit } from "../deposit-entries.ts";
+import type { EngineRecords } from "../stored-value.ts";
+import { addressRecordCodec, type Tables, toAddressEntry } from "../tables.ts";
 
 const MARKER = ["format", "tables"] as const;
 const [ACCOUNTS, LOGS, DEPOSITS, AUDIT] = ["accounts", "transaction logs", "deposits", "audit-log"];
 const PAGE_VERSION = 1;
 
-interface Options {
+/** A database whose keyring has been unlocked. */
+export interface OpenedStore {
   readonly records: EngineRecords;
   readonly connection: Connection;
   readonly tables: Tables;
@@ -36,7 +35,7 @@ interface Options {
 type Rows<T> = readonly { readonly position: number; readonly row: T }[];
 
 /** Migrates a released store, and does nothing for any other. @throws WalletServiceError `StoreTooNew`, `StoreDamaged` */
-export async function migrateReleasedTables(options: Options): Promise<void> {
+export async function migrateReleasedTables(options: OpenedStore): Promise<void> {
   const { records } = options;
   if ((await records.get(...MARKER)) === undefined) {
     await new TableMove(options).run();
@@ -49,10 +48,10 @@ export async function migrateReleasedTables(options: Options): Promise<void> {
 }
 
 class TableMove {
-  readonly #options: Options;
+  readonly #options: OpenedStore;
   readonly #progress: Progress;
 
-  constructor(options: Options) {
+  constructor(options: OpenedStore) {
     this.#options = options;
     this.#progress = new Progress(options.logger, "moving the wallet's history to tables");
   }
@@ -113,7 +112,11 @@ class TableMove {
       seq,
       value: { record, cursor: "" },
     }));
-    const append = () => new FeedOrder(tables).append(rows.map(({ row }) => row));
+    const append = () =>
+      appendDeposits(
+        tables,
+        rows.map(({ row }) => row),
+      );
     return this.#write(tables.deposits, entries, append, ({ record }) => depositRecordCodec.encode(record));
   }
 
