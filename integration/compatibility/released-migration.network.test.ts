@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Store } from "@mobilecoin-ts/sdk";
 import { lmdbStore } from "@mobilecoin-ts/sdk/files";
+import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { backUpWalletService, startWalletService, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
 import { openDatabase } from "../../packages/wallet/service/src/operations/startup/open-directory.ts";
 import type { Connection } from "../../packages/wallet/service/src/storage/database/program.ts";
@@ -16,7 +16,7 @@ import { cacheScrypt, killAtEachWrite } from "./service-stores.ts";
 const ARCHIVE = "wallet-data.tar";
 
 // Without the network's height, the service never syncs, so it shows exactly what was stored.
-const network = (await MemoryFogNetwork.create()).fog;
+const network = new MemoryLedger();
 network.networkState = () => Promise.reject(new Error("the network is unreachable"));
 
 async function readAll({ reads, accounts, audit, invoices }: WalletEngine) {

@@ -405,7 +405,7 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
     expect(returned.engine.accounts).toMatchObject([{ id }, { id: second.id }]);
   });
 
-  test("migrates the records of release 0.3, fences that release out, and serves the synchronous lists", async () => {
+  test("migrates the records of release 0.3, and fences that release out", async () => {
     const url = (await newDatabase())();
     const released = newFolder();
     extractArchive(fileURLToPath(new URL("../releases/0.3", import.meta.url)), "wallet-data.tar", released);

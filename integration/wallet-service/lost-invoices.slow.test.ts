@@ -1,10 +1,11 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
+import { memoryStore } from "@mobilecoin-ts/sdk";
 import { blockVersion, createTxOut, fakeFogHint, formatMemo } from "@mobilecoin-ts/transaction";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SubaddressFinder } from "../../packages/wallet/sdk/src/account/outputs/subaddress-finder.ts";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import { memoryStore, openWallet } from "../../packages/wallet/sdk/src/wallet/open-wallet.ts";
+import { openWallet } from "../../packages/wallet/sdk/src/wallet/open-wallet.ts";
 import { invoiceSource } from "../../packages/wallet/service/src/api/rest/invoices/invoice-source.ts";
 import { Invoices } from "../../packages/wallet/service/src/engine/invoices/invoices.ts";
 import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";

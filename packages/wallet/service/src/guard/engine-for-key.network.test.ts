@@ -265,8 +265,8 @@ describe("a payment", () => {
   });
 
   test("cannot name inputs of another subaddress than spend_subaddress", async () => {
-    const { account } = await openService();
-    const inputs = [(await Array.fromAsync(service.engine.reads.txos(account.id)))[0]!.id];
+    const { engine, account } = await openService();
+    const inputs = [(await Array.fromAsync(engine.reads.txos(account.id)))[0]!.id];
     await expect(account.pay(order(MOB, { inputs, spendSubaddress: 1n }))).rejects.toMatchObject({
       code: "InvalidArgument",
     });
