@@ -7,6 +7,7 @@ import { lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { backUpWalletService, startWalletService, type WalletEngine } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
 import { openDatabase } from "../../packages/wallet/service/src/operations/startup/open-directory.ts";
 import type { Connection } from "../../packages/wallet/service/src/storage/database/program.ts";
@@ -15,9 +16,14 @@ import { cacheScrypt, killAtEachWrite } from "./service-stores.ts";
 
 const ARCHIVE = "wallet-data.tar";
 
+const isInLmdb = (released: string) =>
+  !listArchive(released, ARCHIVE).some((path) => path.endsWith("wallet.sqlite"));
+
 // Without the network's height, the service never syncs, so it shows exactly what was stored.
-const network = new MemoryLedger();
-network.networkState = () => Promise.reject(new Error("the network is unreachable"));
+const { fog } = await MemoryFogNetwork.create();
+const ledger = new MemoryLedger();
+for (const network of [fog, ledger])
+  network.networkState = () => Promise.reject(new Error("the network is unreachable"));
 
 async function readAll({ reads, accounts, audit, invoices }: WalletEngine) {
   return {
@@ -47,7 +53,8 @@ function useReleasedService(released: string) {
     rmSync(directory, { recursive: true, force: true });
   });
 
-  const options = { network, passphrase: expected.passphrase };
+  // The stores in LMDB were recorded over Fog. Another source of outputs would start a rescan.
+  const options = { network: isInLmdb(released) ? fog : ledger, passphrase: expected.passphrase };
   return {
     expected,
     directory,
@@ -93,7 +100,7 @@ describeReleases(
       const folder = join(directory, "copy");
       cpSync(join(directory, "service"), folder, { recursive: true });
       const start = (passphrase: string) =>
-        startWalletService({ folder, passphrase, network, port: 0, noApiKey: true });
+        startWalletService({ folder, passphrase, network: fog, port: 0, noApiKey: true });
       const readOldStore = async () => {
         const store = lmdbStore(join(folder, "wallet"));
         const found = { version: await readKeyringVersion(store), records: (await store.names("")).length };
@@ -123,7 +130,13 @@ describeReleases(
       cpSync(released, folder, { recursive: true });
       writeFileSync(join(folder, "wallet/wallet.sqlite"), "");
       const start = () =>
-        startWalletService({ folder, passphrase: expected.passphrase, network, port: 0, noApiKey: true });
+        startWalletService({
+          folder,
+          passphrase: expected.passphrase,
+          network: fog,
+          port: 0,
+          noApiKey: true,
+        });
       {
         await using service = await start();
         expect(service.engine.accounts.map(({ id }) => id)).toContain(expected.accountId);
@@ -137,5 +150,5 @@ describeReleases(
     });
   },
   ARCHIVE,
-  (released) => !listArchive(released, ARCHIVE).some((path) => path.endsWith("wallet.sqlite")),
+  isInLmdb,
 );
