@@ -357,8 +357,8 @@ export const MUTATIONS: readonly WalletMutation[] = [
       { file: `${SDK}/payments/model/terms.ts`, find: "return cancels ?? id;", replace: "return id;" },
       {
         file: `${SDK}/payments/cancel.ts`,
-        find: "blockIndexOf(await pipeline.ended(intent.id, waiting));",
-        replace: `blockIndexOf(await pipeline.ended(intent.id, waiting));
+        find: "blockIndexOf(await pipeline.waitForEnd(intent.id, waiting));",
+        replace: `blockIndexOf(await pipeline.waitForEnd(intent.id, waiting));
           const verdict = { key: "cancelled", failures: { get: () => "outputTaken" } };
           return await pipeline.journal.apply(record.id, { type: "observed", terms: record.terms, verdict });`,
       },

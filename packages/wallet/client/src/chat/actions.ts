@@ -1,13 +1,13 @@
 /** The calls with which a user acts in one conversation. */
 import {
   checkCall,
+  createIdempotencyKey,
   INTERNALS,
   MAX_NOTE_LENGTH,
   MAX_USER_LENGTH,
   type MessageFields,
   SdkError,
 } from "@mobilecoin-ts/sdk/internal/values";
-import { createIdempotencyKey } from "@mobilecoin-ts/sdk/react-native";
 import { toError } from "../flow/external-store.ts";
 import { getCancellations } from "../flow/payment-cancellation.ts";
 import type { BubbleActions } from "./bubbles.ts";

@@ -1,6 +1,5 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
-import { SdkError } from "@mobilecoin-ts/sdk/react-native";
+import { INTERNALS, SdkError } from "@mobilecoin-ts/sdk/internal/values";
 import type { Payment } from "@mobilecoin-ts/sdk/worker";
 import type { FlowWallet } from "./flow-wallet.ts";
 

@@ -3,8 +3,7 @@
  * unfinished and holds their fee limits, so this driver only chooses when to resume them. It has no timer.
  */
 
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
-import { SdkError } from "@mobilecoin-ts/sdk/react-native";
+import { INTERNALS, SdkError } from "@mobilecoin-ts/sdk/internal/values";
 import type { Payment } from "@mobilecoin-ts/sdk/worker";
 import { type Topic, type Watch, watchChanges } from "./change-feed.ts";
 import type { FlowWallet } from "./flow-wallet.ts";

@@ -1,6 +1,5 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
-import { checkAction, checkCall, INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
-import { SdkError } from "@mobilecoin-ts/sdk/react-native";
+import { checkAction, checkCall, INTERNALS, SdkError } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { type Watch, watchChanges } from "./change-feed.ts";
 import { ExternalStore, toError } from "./external-store.ts";

@@ -3,15 +3,17 @@
  * reported `paid` or `unpaid`, so no sequence of clicks, renders and remounts pays twice.
  */
 
+// Unlike the worker's `createIdempotencyKey`, this one works both with and without Web Crypto.
 import {
   checkAction,
+  createIdempotencyKey,
   decideOutcome,
   INTERNALS,
   isKeyError,
   readKeyRejection,
+  readOutcome,
+  SdkError,
 } from "@mobilecoin-ts/sdk/internal/values";
-// Unlike the worker's `createIdempotencyKey`, this one works both with and without Web Crypto.
-import { createIdempotencyKey, readOutcome, SdkError } from "@mobilecoin-ts/sdk/react-native";
 import type { Payment, PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
 import { type Topic, type Watch, watchChanges } from "./change-feed.ts";
 import { ExternalStore, toError } from "./external-store.ts";

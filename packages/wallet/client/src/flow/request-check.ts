@@ -1,5 +1,4 @@
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
-import { SdkError } from "@mobilecoin-ts/sdk/react-native";
+import { INTERNALS, SdkError } from "@mobilecoin-ts/sdk/internal/values";
 import type { FlowWallet } from "./flow-wallet.ts";
 
 // The derived key is safe only because every device builds the same terms, so it cannot pay a remainder.

@@ -1,4 +1,4 @@
-import { SdkError } from "@mobilecoin-ts/sdk/react-native";
+import { SdkError } from "@mobilecoin-ts/sdk/internal/values";
 import { toError } from "./external-store.ts";
 
 const ADVICE = {

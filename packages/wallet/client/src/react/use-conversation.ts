@@ -1,4 +1,4 @@
-import { SdkError } from "@mobilecoin-ts/sdk/react-native";
+import { SdkError } from "@mobilecoin-ts/sdk/internal/values";
 import { useEffect, useState } from "react";
 import type { Chat, ChatMessage, Conversation } from "../chat/types.ts";
 

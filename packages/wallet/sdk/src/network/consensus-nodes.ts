@@ -8,7 +8,7 @@ import type { ProposeOptions, ProposeOutcome } from "./ledger-access.ts";
 /** The result codes indicating that the transaction, or a conflicting transaction, is already in the ledger. */
 const IN_LEDGER: ReadonlySet<string> = new Set(["ContainsSpentKeyImage", "ContainsExistingOutputPublicKey"]);
 
-/** A single connection with failover across several consensus nodes of the same network. */
+/** A single connection with failover across several consensus nodes of the same network, for a custom `LedgerAccess`. `connectNetwork` does not use it. */
 export class ConsensusNodes {
   readonly #nodes: NodeChoice<ConsensusConnection>;
 

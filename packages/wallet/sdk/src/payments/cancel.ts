@@ -194,7 +194,7 @@ async function sendCancellation<Result>(
   try {
     await pipeline.pay(intent, waiting);
     if (untilAccepted) return undefined;
-    blockIndexOf(await pipeline.ended(intent.id, waiting));
+    blockIndexOf(await pipeline.waitForEnd(intent.id, waiting));
   } catch (error) {
     signal?.throwIfAborted();
     failure = error;

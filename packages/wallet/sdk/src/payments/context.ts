@@ -16,6 +16,6 @@ export interface PaymentContext extends PaymentOwner {
   readonly sync: () => Promise<void>;
   /** Sends a payment through the payment pipeline, as `OpenWallet.pay` does. */
   readonly pay: (intent: Intent, waiting: WaitOptions) => Promise<Payment>;
-  /** Runs the body of a public method that may send a payment. See `runSpendingCall`. */
-  readonly spend: <T>(call: SpendingCall, task: () => Promise<T>) => Promise<T>;
+  /** Runs the body of a public method that may send a payment, and adds the payment's outcome to its errors. */
+  readonly runSpendingCall: <T>(call: SpendingCall, task: () => Promise<T>) => Promise<T>;
 }

@@ -63,7 +63,9 @@ export async function* mergeSteps(
     const approve = () => {
       const pay = () => {
         const intent = mergeIntent(core, plan, defragId);
-        return core.spend({ id: intent.id, signal: waiting.signal }, () => core.pay(intent, waiting));
+        return core.runSpendingCall({ id: intent.id, signal: waiting.signal }, () =>
+          core.pay(intent, waiting),
+        );
       };
       approved = approved?.catch(pay) ?? pay();
       return approved;
@@ -101,7 +103,7 @@ export async function moveOutputs(
     return inputs;
   };
   const intent = { ...merge, id, inputs: requireInputs };
-  return core.spend({ id, signal: waiting.signal }, () => core.pay(intent, waiting));
+  return core.runSpendingCall({ id, signal: waiting.signal }, () => core.pay(intent, waiting));
 }
 
 /** Returns whether `moveOutputs` sent the merge with this payment id. */
@@ -134,7 +136,7 @@ export async function waitForPending(
   for (const { id } of [...calls, ...stored]) {
     const record = open.get(id);
     if (record !== undefined && isInProgress(record))
-      await pipeline.ended(id, waiting, (latest) => !isInProgress(latest));
+      await pipeline.waitForEnd(id, waiting, (latest) => !isInProgress(latest));
   }
 }
 

@@ -236,7 +236,7 @@ export class Payment implements PaymentTerms {
   async confirmed(options: WaitOptions = {}): Promise<BlockIndex> {
     const { pipeline } = this.#owner;
     return runSpendingCall(pipeline, { id: this.id, signal: options.signal }, async () => {
-      const record = await pipeline.ended(this.id, options);
+      const record = await pipeline.waitForEnd(this.id, options);
       requireSameTerms(record, this);
       Object.assign(this, progressOf(record));
       return blockIndexOf(record);

@@ -31,6 +31,14 @@ test("another process sees a payment as paid even if its change goes to an untra
   expect(await payment!.confirmed(QUICKLY)).toBe(2n);
 });
 
+test("resubmitInterval still applies after pay has resolved", async () => {
+  ledger.fates.push("forgotten", "forgotten", "forgotten");
+  await using wallet = await walletOf(alice, ledger, store);
+  const payment = await wallet.pay(invoice, { ...order, resubmitInterval: 1 });
+  await payment.confirmed({ pollInterval: 1, signal: AbortSignal.timeout(4_000) });
+  expect(ledger.proposed).toHaveLength(4);
+});
+
 test("a payment is either discarded or submitted, never both", async () => {
   await using wallet = await walletOf(alice, ledger, store);
   for (const first of ["submit", "discard"] as const) {

@@ -331,7 +331,7 @@ export class Pipeline {
    * @throws SdkError `UnknownPayment`, `StoredState`, or `OutcomeUnknown` if the wallet is closed first. Throws the
    * signal's reason if the signal aborts.
    */
-  async ended(id: string, options: WaitOptions, isEnough = hasFinished): Promise<PaymentRecord> {
+  async waitForEnd(id: string, options: WaitOptions, isEnough = hasFinished): Promise<PaymentRecord> {
     const { signal, pollInterval } = options;
     const { clock, sync } = this.#options;
     const { closing } = this.tracker;

@@ -242,7 +242,7 @@ class Sweep {
       if (next === undefined) return;
       try {
         const { id } = await pay({ ...mergeIntent(this.#core, next, defragId), authorize }, this.#options);
-        if ((await pipeline.ended(id, this.#options)).state.kind !== "void") remaining--;
+        if ((await pipeline.waitForEnd(id, this.#options)).state.kind !== "void") remaining--;
       } catch (error) {
         // If another payment has taken an input, the merge is planned again.
         if (!(error instanceof SdkError && error.is("SpentByAnotherPayment"))) throw error;
@@ -272,7 +272,7 @@ class Sweep {
       if (!needsInputs(await pipeline.drafter.check(intent))) break;
       if ("next" in plan) return plan.next;
       if (plan.blocker === undefined) throw explainFixedAmount(plan.error, intent);
-      await pipeline.ended(plan.blocker, this.#options);
+      await pipeline.waitForEnd(plan.blocker, this.#options);
     }
     return undefined;
   }

@@ -8,9 +8,9 @@ import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import { checkOpenOptions } from "../wallet/check-open-options.ts";
 import { guardLog } from "../wallet/log-entry.ts";
+import { createPageWallet } from "../worker/create-page-wallet.ts";
 import type { PageWallet, PageWalletOptions } from "../worker/page-wallet.ts";
 import type { ReceivedState } from "../worker/served-wallet.ts";
-import { walletBehind } from "../worker/wallet-behind.ts";
 import { createAppVisibility } from "./app-visibility.ts";
 import { chooseEngine, type EngineChoice, type EngineKind, type Platform } from "./choose-engine.ts";
 import { copyData } from "./copy-data.ts";
@@ -179,7 +179,7 @@ export async function openWalletOn(
     if (store !== given) await store.close();
   };
   try {
-    const wallet = await walletBehind(
+    const wallet = await createPageWallet(
       async (listener) => {
         publish = listener;
         const { state } = await supervisor.run(async (instance) => instance);

@@ -75,11 +75,11 @@ export type SwapStatus =
  * as `wallet.swaps`.
  */
 export class Swaps {
-  readonly #core: PaymentContext;
+  readonly #context: PaymentContext;
   readonly #earmarks: GiftsAndOffers;
 
-  constructor(core: PaymentContext, earmarks: GiftsAndOffers) {
-    this.#core = core;
+  constructor(context: PaymentContext, earmarks: GiftsAndOffers) {
+    this.#context = context;
     this.#earmarks = earmarks;
     preventProxy(this, "Swaps");
   }
@@ -112,7 +112,7 @@ export class Swaps {
      */
     readonly cached?: boolean;
   } = {}): Promise<readonly SwapOffer[]> {
-    if (!cached) await this.#core.sync();
+    if (!cached) await this.#context.sync();
     await this.#earmarks.refresh();
     return this.#earmarks.offers.map(offerOf);
   }
@@ -149,20 +149,20 @@ export class Swaps {
   async offer(...args: Parameters<Swaps["offer"]>): Promise<SwapOffer> {
     const [offerAmount, requestAmount, options = {}] = checkCall("swaps.offer", args);
     const [give, want] = [
-      positiveAmount(this.#core.network, offerAmount),
-      positiveAmount(this.#core.network, requestAmount),
+      positiveAmount(this.#context.network, offerAmount),
+      positiveAmount(this.#context.network, requestAmount),
     ];
     requireFitsOutput(want.value);
-    const { partial, payTo = this.#core.account.defaultSubaddress } = options;
+    const { partial, payTo = this.#context.account.defaultSubaddress } = options;
     const { tombstoneDistance = TOMBSTONE_DISTANCE } = options;
-    const minFill = readValue(this.#core.network, partial?.minFill, give.tokenId, "minFill");
+    const minFill = readValue(this.#context.network, partial?.minFill, give.tokenId, "minFill");
     if (give.tokenId === want.tokenId) {
       throw new SdkError("InvalidPayment", "a swap must exchange two different tokens");
     }
     if (minFill !== undefined && (minFill <= 0n || minFill > give.value)) {
       throw new SdkError("InvalidPayment", "minFill must be between 1 and the offered amount");
     }
-    const { pipeline } = this.#core;
+    const { pipeline } = this.#context;
     await pipeline.resume();
     return pipeline.drafter.exclusively(() =>
       this.#createOffer({ give, want, payTo, minFill, tombstoneDistance }),
@@ -170,21 +170,21 @@ export class Swaps {
   }
 
   async #createOffer(terms: OfferTerms): Promise<SwapOffer> {
-    const { pipeline, source } = this.#core;
+    const { pipeline, source } = this.#context;
     const { planner } = pipeline;
     const { tokenId, value: amount } = terms.give;
     for (;;) {
       const { blockCount } = source.outputs;
       const unused = planner.listUnused(tokenId).filter((output) => output.amount.value >= amount);
       const free = unused.length > 0 ? unused : planner.available(tokenId);
-      const offer = await signOffer(this.#core, free, terms).catch((error: unknown) => {
+      const offer = await signOffer(this.#context, free, terms).catch((error: unknown) => {
         throw planner.explainShortfall(error, { terms: { tokenId, amount } }, blockCount);
       });
       // A submission or another process may have reserved the output during signing.
       await Promise.all([pipeline.reload(), this.#earmarks.refresh()]);
       const output = source.outputs.findUnspent(sciKeyImage(offer));
       if (output === undefined || planner.isReserved(output)) continue;
-      await this.#earmarks.add(offer, usesOwnFog(this.#core.account, terms.payTo));
+      await this.#earmarks.add(offer, usesOwnFog(this.#context.account, terms.payTo));
       return offerOf(offer);
     }
   }
@@ -213,7 +213,7 @@ export class Swaps {
   async reserve(...args: Parameters<Swaps["reserve"]>): Promise<void> {
     const [offer] = checkCall("swaps.reserve", args);
     const restored = readOffer(bytesOf(offer));
-    const { source, sync, pipeline } = this.#core;
+    const { source, sync, pipeline } = this.#context;
     await sync();
     await source.outputs.load([sciKeyImage(restored)]);
     if (source.outputs.find(sciKeyImage(restored)) === undefined) {
@@ -257,10 +257,10 @@ export class Swaps {
       const offer = readOffer(bytes);
       const terms = termsOf(
         offer,
-        typeof fill === "bigint" ? fill : readFill(offer, fill, this.#core.network),
+        typeof fill === "bigint" ? fill : readFill(offer, fill, this.#context.network),
       );
-      await this.#core.sync();
-      return { state: await offerStateOf(this.#core, offer, terms), terms };
+      await this.#context.sync();
+      return { state: await offerStateOf(this.#context, offer, terms), terms };
     } catch (error) {
       if (error instanceof SdkError && error.code === "InvalidOffer")
         return { state: "invalid", why: error.message };
@@ -302,7 +302,7 @@ export class Swaps {
   async accept(...args: Parameters<Swaps["accept"]>): Promise<Payment> {
     const [offer, options = {}] = checkCall("swaps.accept", args);
     const id = () => this.paymentId(offer, "swap", options);
-    return this.#core.spend({ id, signal: options.signal }, () => this.#accept(offer, options));
+    return this.#context.runSpendingCall({ id, signal: options.signal }, () => this.#accept(offer, options));
   }
 
   async #accept(
@@ -310,17 +310,17 @@ export class Swaps {
     { fill: wanted, maxFee, ...waiting }: FeeOptions & WaitOptions & { readonly fill?: AmountLike },
   ): Promise<Payment> {
     const taken = readOffer(bytesOf(offer));
-    const fill = readFill(taken, wanted, this.#core.network);
+    const fill = readFill(taken, wanted, this.#context.network);
     const terms = termsOf(taken, fill);
-    const feeLimit = readValue(this.#core.network, maxFee, terms.gives.tokenId, "maxFee");
-    const { sync, pay, pipeline } = this.#core;
+    const feeLimit = readValue(this.#context.network, maxFee, terms.gives.tokenId, "maxFee");
+    const { sync, pay, pipeline } = this.#context;
     pipeline.requireSigner("accept an offer");
     await sync();
     const intent = { ...acceptanceIntent(taken, terms, fill), maxFee: feeLimit };
     const stored = (await pipeline.journal.find(intent.id))?.state.kind;
     // If the acceptance may already have been sent, only the ledger can decide its outcome.
     const state =
-      stored === "pending" || stored === "paid" ? "open" : await offerStateOf(this.#core, taken, terms);
+      stored === "pending" || stored === "paid" ? "open" : await offerStateOf(this.#context, taken, terms);
     // If this account took the offer, on any device, the pipeline returns that payment.
     if (state === "cancelled" || (state === "expired" && !pipeline.journal.open.has(intent.id)))
       throw unavailable(state);
@@ -330,7 +330,7 @@ export class Swaps {
         // so trying that id cannot pay twice.
         const isSpent = error instanceof SdkError && error.code === "SpentByAnotherPayment";
         if (!isSpent) throw error;
-        return offerStateOf(this.#core, taken, terms).then((now) =>
+        return offerStateOf(this.#context, taken, terms).then((now) =>
           now === "taken"
             ? pay({ ...intent, id: deriveShortSwapId(taken, terms.gives.value) }, waiting)
             : Promise.reject(error),
@@ -361,7 +361,7 @@ export class Swaps {
   async cancel(...args: Parameters<Swaps["cancel"]>): Promise<Payment> {
     const [offer, options = {}] = checkCall("swaps.cancel", args);
     const id = () => this.paymentId(offer, "cancelSwap");
-    return this.#core.spend({ id, signal: options.signal }, () => this.#cancel(offer, options));
+    return this.#context.runSpendingCall({ id, signal: options.signal }, () => this.#cancel(offer, options));
   }
 
   async #cancel(
@@ -369,7 +369,7 @@ export class Swaps {
     { maxFee, ...waiting }: FeeOptions & WaitOptions,
   ): Promise<Payment> {
     const withdrawn = readOffer(bytesOf(offer));
-    const { account, source, sync, pay } = this.#core;
+    const { account, source, sync, pay } = this.#context;
     await sync();
     await source.outputs.load([sciKeyImage(withdrawn)]);
     const own = source.outputs.find(sciKeyImage(withdrawn));
@@ -383,7 +383,7 @@ export class Swaps {
     await this.#earmarks.refresh();
     if (tombstoneBlock <= source.outputs.blockCount && this.#earmarks.has(own)) throw unavailable("expired");
     const intent = {
-      ...sweepIntent(this.#core.network, "cancelSwap", own, maxFee, () => historyMemos(account)),
+      ...sweepIntent(this.#context.network, "cancelSwap", own, maxFee, () => historyMemos(account)),
       offerTombstone: readTombstone(withdrawn),
     };
     return this.#withOfferState(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
@@ -421,12 +421,12 @@ export class Swaps {
   ): Promise<string> {
     const input = readOffer(bytesOf(offer));
     if (purpose === "cancelSwap") return idOfSpending(purpose, sciKeyImage(input));
-    const fill = readFill(input, options.fill, this.#core.network);
+    const fill = readFill(input, options.fill, this.#context.network);
     return acceptanceIntent(input, termsOf(input, fill), fill).id;
   }
 
   async #requireOpen(offer: SignedContingentInput, terms: SwapTerms): Promise<void> {
-    const state = await offerStateOf(this.#core, offer, terms);
+    const state = await offerStateOf(this.#context, offer, terms);
     if (state !== "open") throw unavailable(state);
   }
 

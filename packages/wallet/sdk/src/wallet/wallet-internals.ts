@@ -97,7 +97,7 @@ export class WalletInternals {
     const { context } = this.#core;
     const id = idempotencyKeyOf(key, context.random);
     if (options.from !== undefined) this.#core.trackSubaddresses(options.from);
-    return context.spend({ id, signal: options.signal }, () =>
+    return context.runSpendingCall({ id, signal: options.signal }, () =>
       cancelKey(context, id, options).catch((error: unknown) => this.#core.rethrow(error)),
     );
   }

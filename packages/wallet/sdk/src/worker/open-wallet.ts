@@ -6,10 +6,10 @@ import type { UpdatedNetworkOptions } from "../network/signed-network.ts";
 import type { NetworkUpdate } from "../network/stored-network.ts";
 import { checkOpenOptions } from "../wallet/check-open-options.ts";
 import { guardLog } from "../wallet/log-entry.ts";
+import { closed, createPageWallet } from "./create-page-wallet.ts";
 import { Link } from "./link.ts";
 import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";
 import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
-import { closed, walletBehind } from "./wallet-behind.ts";
 
 /**
  * Opens a wallet in a web worker, so that cryptography never blocks the page.
@@ -46,7 +46,7 @@ export async function openWallet(options: PageWalletOptions): Promise<PageWallet
   const wanted = { ...checked, log: guardLog(checked.log), subaddresses: [...(checked.subaddresses ?? [])] };
   // `begin` calls `serveWallet` in the worker, and resolves with its return value.
   return connectWorker(providedWorker, WALLET_WANTED, (link, end) =>
-    walletBehind((onState) => link.begin(wanted, onState) as Promise<ServedWallet>, end),
+    createPageWallet((onState) => link.begin(wanted, onState) as Promise<ServedWallet>, end),
   );
 }
 

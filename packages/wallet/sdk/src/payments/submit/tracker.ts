@@ -48,6 +48,8 @@ export class Tracker {
   readonly #waiters = new Set<WaitOptions & { readonly id: string }>();
   /** The signal of the call that last ran each submission. */
   readonly #lastSignals = new WeakMap<Submission, AbortSignal>();
+  /** The `resubmitInterval` that a caller last specified for each submission. Background tracking continues with it. */
+  readonly #resubmitIntervals = new WeakMap<Submission, number>();
   readonly #background = new Map<Submission, Promise<void>>();
   readonly #closing = new AbortController();
 
@@ -88,7 +90,7 @@ export class Tracker {
     return this.find(id) !== undefined || this.calls.list(id).some(mayStart);
   }
 
-  /** Applies a waiting caller's `onRetry` and `pollInterval` to background tracking. Returns an unsubscribe function. */
+  /** Applies a waiting caller's `onRetry`, `pollInterval` and `resubmitInterval` to background tracking. Returns an unsubscribe function. */
   addWaiter(id: string, options: WaitOptions): () => void {
     const waiter = { ...options, id };
     this.#waiters.add(waiter);
@@ -173,6 +175,8 @@ export class Tracker {
     const signal = this.#combineSignals(options);
     if (intent !== undefined) submission.retryWith(intent);
     this.#lastSignals.set(submission, signal);
+    if (options.resubmitInterval !== undefined)
+      this.#resubmitIntervals.set(submission, options.resubmitInterval);
     const [call] = this.#listSending(submission.id);
     if (call !== undefined) call.submission = submission;
     await this.#run(submission, () => isAnswered(submission.state), {
@@ -205,6 +209,12 @@ export class Tracker {
 
   #listWaiters(id: string): WaitOptions[] {
     return [...this.#waiters].filter((waiter) => waiter.id === id);
+  }
+
+  /** Returns the shortest interval that a waiting caller has requested, or else the one that the payment was sent with. */
+  #findResubmitInterval(submission: Submission): number | undefined {
+    const requested = this.#listWaiters(submission.id).flatMap((waiter) => waiter.resubmitInterval ?? []);
+    return requested.length > 0 ? Math.min(...requested) : this.#resubmitIntervals.get(submission);
   }
 
   #listSending(id: string) {
@@ -250,7 +260,11 @@ export class Tracker {
     const first = isPaced ? { ...options, isSyncDue: isFirstSyncDue } : options;
     for (let step = first; ; step = isPaced ? { ...options, isSyncDue } : options) {
       const before = submission.state;
-      const blockerId = await abortable(submission.step(step), signal);
+      const resubmitInterval = this.#findResubmitInterval(submission);
+      const blockerId = await abortable(
+        submission.step({ ...step, ...(resubmitInterval !== undefined && { resubmitInterval }) }),
+        signal,
+      );
       if (isFinished()) return;
       signal?.throwIfAborted();
       const { proposals, isAccepted } = submission.state;

@@ -13,7 +13,7 @@ import type { ReceivedEvent, ReceivedState, ServedWallet } from "./served-wallet
  * @param open Opens the wallet, and reports each later change of its state to `onState`.
  * @param end Releases the connection after the wallet is closed. Pending calls must reject with `reason`.
  */
-export async function walletBehind(
+export async function createPageWallet(
   open: (onState: (state: ReceivedState) => void) => Promise<Pick<ServedWallet, "methods" | "state">>,
   end: (reason: SdkError) => void | Promise<void>,
   visibility: Visibility = pageVisibility,
