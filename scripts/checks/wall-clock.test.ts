@@ -75,7 +75,6 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/devnet/src/fog/faulty-reports.ts": 1,
   "packages/devnet/src/fog/report-signer-file.ts": 2,
   "packages/fog/report/src/current-signer.ts": 3,
-  "packages/node/enclave/src/gramine/collateral-service.ts": 1,
   "packages/node/enclave/src/host/enclave-site.ts": 1,
   "packages/node/enclave/src/host/report-cache.ts": 4,
   "packages/node/service/src/checks/authenticator.ts": 1,
@@ -92,7 +91,6 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/client/src/chat/actions.ts": 1,
   "packages/wallet/client/src/chat/ledger-view.ts": 1,
   "packages/wallet/client/src/service/verify-webhook.ts": 1,
-  "packages/wallet/service/src/api/rest/webhooks/signature.ts": 1,
 
   // Daily limits and deadlines that must outlast the process.
   "packages/base/runtime/src/files/write-file-atomically.ts": 1,
