@@ -116,6 +116,8 @@ describeReleases(
         folder: join(directory, folder),
         passphrase: expected.passphrase,
         network: devnet.ledger,
+        // A move of the recorded invoice funds would add a block, which these tests count as a repeated payment.
+        invoiceMoves: false,
         port: 0,
         ...(isPostgres && database && { database }),
       });
