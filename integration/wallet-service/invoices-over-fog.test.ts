@@ -1,4 +1,4 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { SEARCH_CODES, viewAnswerCodec } from "@mobilecoin-ts/fog";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { blockVersion, createTxOut, fakeFogHint } from "@mobilecoin-ts/transaction";
@@ -44,6 +44,26 @@ async function setUp() {
   await expect.poll(readState, PATIENTLY).toBe("open");
   return { setTime, network, engine, account, invoices, id, address, readState };
 }
+
+test("a stored invoice's address converts to its code", async () => {
+  const { invoices, id, address } = await setUp();
+  expect(String((await invoices.get(id)).address)).toBe(encodePrintable({ kind: "publicAddress", address }));
+});
+
+test("an expiry that is not a time in Unix seconds is rejected", async () => {
+  const { invoices, account } = await setUp();
+  const terms = {
+    accountId: account.id,
+    idempotencyKey: "b",
+    amount: { value: 1n, tokenId: 0n },
+    reference: "",
+  };
+  for (const expiresAt of [Date.now(), 2 ** 32, EXPIRY + 0.5, -1])
+    await expect(invoices.create({ ...terms, expiresAt })).rejects.toMatchObject({ code: "InvalidArgument" });
+  expect(await invoices.create({ ...terms, expiresAt: 2 ** 32 - 1 })).toMatchObject({
+    expiresAt: 2 ** 32 - 1,
+  });
+});
 
 test("an unpaid invoice expires once the network has responded after the expiry", async () => {
   const { setTime, engine, readState } = await setUp();

@@ -1,4 +1,3 @@
-import { setImmediate } from "node:timers/promises";
 import { AccountKey, encodePrintable, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
 import { INTERNALS } from "../internals-key.ts";
@@ -6,6 +5,7 @@ import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { readOutcome } from "./model/outcome.ts";
+import { Pipeline } from "./pipeline.ts";
 import type { Quote } from "./quote.ts";
 
 const alice = AccountKey.random();
@@ -258,9 +258,10 @@ test.each([
   const approve = () => {
     ledger.fate = "appended";
   };
+  using waitForEnd = vi.spyOn(Pipeline.prototype, "waitForEnd");
   const sweep = wallet.sweep(cold, { ...key, approve });
-  await wallet.sync();
-  await setImmediate();
+  // A payment counts as later once the sweep has started to wait for the first one.
+  await vi.waitUntil(() => waitForEnd.mock.calls.length > 0, { timeout: 30_000 });
   await wallet.pay({ to: cold, amount: MOB }, QUICKLY);
   const waiting = count > 1n && wallet.pay({ to: cold, amount: MOB }, QUICKLY);
   await vi.waitUntil(() => wallet.openPayments.length > count, { timeout: 30_000 });

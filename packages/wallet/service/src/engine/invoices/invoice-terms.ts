@@ -2,7 +2,17 @@
 
 import type { Invoice, InvoiceTerms } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
+import { MAX_EXPIRY } from "../../model/records/invoice-record.ts";
 import type { ManagedAccount } from "../accounts/managed-account.ts";
+
+/** @throws WalletServiceError `InvalidArgument` if the expiry is not a time that the store can order. */
+export function requireValidExpiry({ expiresAt }: InvoiceTerms): void {
+  if (Number.isInteger(expiresAt) && expiresAt >= 0 && expiresAt <= MAX_EXPIRY) return;
+  throw new WalletServiceError(
+    "InvalidArgument",
+    `expected expiresAt to be a whole number of Unix seconds, not milliseconds, got ${expiresAt}`,
+  );
+}
 
 /**
  * Returns the first block that can pay an invoice. A request may repeat one whose record was lost, so only its

@@ -24,7 +24,7 @@ import type { ChainProblem } from "../ledger/chain-guard.ts";
 import { accountNotFound } from "../views/queries.ts";
 import type { AccountWallet } from "../wallet/account-wallet.ts";
 import type { Times } from "./invoice-state.ts";
-import { findFirstBlock, requireSameTerms, restoresExpiry } from "./invoice-terms.ts";
+import { findFirstBlock, requireSameTerms, requireValidExpiry, restoresExpiry } from "./invoice-terms.ts";
 
 const RECOVERY_ADVICE =
   "to recover an invoice, import its account with the original Fog settings, or without any if it had none";
@@ -82,6 +82,7 @@ export class StoredInvoices implements InvoiceBook {
 
   create(terms: InvoiceTerms, now: number, syncedAt = this.#estimateSyncedAt(now)): Promise<Invoice> {
     return this.#queue.run(async () => {
+      requireValidExpiry(terms);
       const { connection, accounts, readNetworkHeight } = this.#context;
       const account = accounts.get(terms.accountId) ?? accountNotFound(terms.accountId, RECOVERY_ADVICE);
       const { owner } = account.invoices;

@@ -5,10 +5,10 @@ import {
   encodeAccountKey,
   encodeViewAccountKey,
   type PublicAddress,
-  publicAddressCodec,
   type ViewAccountKey,
 } from "@mobilecoin-ts/account";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { storedAddressCodec } from "./stored-address.ts";
 
 export type AccountKeys = AccountKey | ViewAccountKey;
 
@@ -59,7 +59,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   viewAccountKey: f.bytes(3, { optional: true }),
   mnemonic: f.string(4, { optional: true }),
   rootEntropy: f.bytes(5, { optional: true }),
-  mainAddress: f.message(6, publicAddressCodec),
+  mainAddress: f.message(6, storedAddressCodec),
   firstBlockIndex: f.uint64(7),
   requiresSpendSubaddress: f.bool(8),
   lookedAt: f.repeated(9, message("Subaddresses", { first: f.uint64(1), last: f.uint64(2) })),

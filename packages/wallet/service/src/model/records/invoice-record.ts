@@ -2,12 +2,14 @@
  * An invoice's subaddress index is a keyed hash of its idempotency key, not a counter. A restored service therefore
  * cannot give a lost invoice's subaddress to another invoice, and repeating the request recreates the lost one.
  */
+
 import { createHmac } from "node:crypto";
-import { AccountKey, type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
+import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
 import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
 import type { InvoiceRecord } from "../engine.ts";
 import { accountIdOf } from "../txo-id.ts";
 import type { AccountKeys } from "./account-record.ts";
+import { storedAddressCodec } from "./stored-address.ts";
 
 /** Invoices use the indices from 2^62 to 2^63-1, which fit a signed 64-bit column and are never assigned or reserved. */
 const INDEX_BITS = 62n;
@@ -51,6 +53,9 @@ export function findEndTime({ expiresAt, cancelledAt = expiresAt }: InvoiceRecor
   return Math.min(expiresAt, cancelledAt);
 }
 
+/** The latest expiry, in the year 2106. The limit also rejects a time in milliseconds. */
+export const MAX_EXPIRY = 2 ** 32 - 1;
+
 type StoredInvoice = Omit<InvoiceRecord, "amount" | "expiresAt"> &
   Record<"value" | "tokenId" | "expiresAt", bigint>;
 
@@ -60,7 +65,7 @@ export const invoiceRecordCodec: Codec<InvoiceRecord> = mapped(
     accountId: f.string(2),
     idempotencyKey: f.string(3),
     subaddressIndex: f.uint64(4),
-    address: f.message(5, publicAddressCodec),
+    address: f.message(5, storedAddressCodec),
     value: f.uint64(6),
     tokenId: f.uint64(7),
     expiresAt: f.uint64(8),

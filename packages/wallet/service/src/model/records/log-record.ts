@@ -1,4 +1,4 @@
-import { type PublicAddress, publicAddressCodec } from "@mobilecoin-ts/account";
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { PaymentOutcome } from "@mobilecoin-ts/sdk";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
@@ -6,6 +6,7 @@ import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { sumByToken } from "../amounts.ts";
 import type { LoggedOutput, TransactionLog, TransactionStatus } from "../engine.ts";
 import { FAILURE_REASONS } from "../failure-reasons.ts";
+import { storedAddressCodec } from "./stored-address.ts";
 
 /** The stored form of a transaction log. */
 export interface LogRecord {
@@ -71,7 +72,7 @@ const inputFields = { txoId: f.string(1), value: f.uint64(2), tokenId: f.uint64(
 const outputCodec: Codec<LogOutput> = message("LoggedOutput", {
   ...inputFields,
   txOut: f.message(4, txOutCodec),
-  recipient: f.message(5, publicAddressCodec),
+  recipient: f.message(5, storedAddressCodec),
   confirmationNumber: f.bytes(6),
   isOwn: f.bool(7),
 });

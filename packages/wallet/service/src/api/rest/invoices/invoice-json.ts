@@ -6,6 +6,7 @@ import { formatMobUri } from "@mobilecoin-ts/wire";
 import { z } from "zod";
 import { encodeRequest, INVOICE_STATES, type InvoiceStatus } from "../../../engine/invoices/invoice-state.ts";
 import { isLate } from "../../../model/funding.ts";
+import { MAX_EXPIRY } from "../../../model/records/invoice-record.ts";
 import { printableAddress } from "../../../model/shapes.ts";
 import { LIST_CURSOR } from "../../../storage/invoice-index.ts";
 import { invoiceJson } from "../../shared/feed-items.ts";
@@ -13,9 +14,6 @@ import { toAmountJson } from "../../shared/values/amount-json.ts";
 import * as about from "../../shared/values/descriptions.ts";
 import { text, webUrl } from "../../shared/values/text.ts";
 import { pageLimit } from "../parameters.ts";
-
-/** The latest expiry, in the year 2106. The limit also rejects a time in milliseconds. */
-const MAX_EXPIRY = 2n ** 32n - 1n;
 
 /** The longest relative expiry, one year. The limit also rejects an absolute time. */
 const MAX_LIFETIME = 366n * 24n * 60n * 60n;
