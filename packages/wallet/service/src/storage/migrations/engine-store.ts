@@ -2,16 +2,21 @@
  * Until release 0.11, `openEngine({ store })` kept a wallet in any `Store`. Its records have the form of a backup: the
  * tables are a consecutive run of `rows-` records, which apply in the order of their names.
  */
+
 import { createHash } from "node:crypto";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { Store } from "@mobilecoin-ts/sdk";
 import type { StoredRecord } from "@mobilecoin-ts/sdk/files";
 import { WalletServiceError } from "../../model/error.ts";
+import { decodeChanges, encodeChanges, type StoredRow } from "../database/change.ts";
 import { CHANGES_PREFIX, nameChanges } from "../database/database-copy.ts";
 import { FENCE_KEYRING, KEYRING_NAME } from "../keyring.ts";
 
 /** The record by which a repeated import recognizes its earlier result. It holds a digest of the source's records. */
 export const IMPORT_MARK = "imported";
+
+/** The sequence number of an invoice that expires in the year 2223. */
+const DISTANT_SEQ = 8e15;
 
 /** Returns the mark for a store's current records. @throws WalletServiceError `FolderEmpty`, `StoreDamaged` */
 export async function digestEngineStore(store: Store): Promise<Uint8Array> {
@@ -34,7 +39,8 @@ export async function digestEngineStore(store: Store): Promise<Uint8Array> {
  * @throws WalletServiceError `InUse`, `StoreDamaged`
  */
 export async function* readEngineStore(store: Store, mark: Uint8Array): AsyncGenerator<StoredRecord> {
-  yield* listRecords(store);
+  for await (const { name, bytes } of listRecords(store))
+    yield { name, bytes: name.startsWith(CHANGES_PREFIX) ? limitSequenceNumbers(bytes) : bytes };
   if (!equalBytes(await digestEngineStore(store), mark)) {
     throw new WalletServiceError(
       "InUse",
@@ -42,6 +48,25 @@ export async function* readEngineStore(store: Store, mark: Uint8Array): AsyncGen
     );
   }
   yield { name: IMPORT_MARK, bytes: mark };
+}
+
+/**
+ * Those releases accepted an invoice's expiry in milliseconds, whose sequence number is too large for a database to return.
+ * Such a row moves to `DISTANT_SEQ`, where it keeps its order and is still never due.
+ */
+function limitSequenceNumbers(bytes: Uint8Array): Uint8Array {
+  const changes = decodeChanges(bytes);
+  const isSafe = ({ seq }: StoredRow) => Number.isSafeInteger(seq);
+  if (changes.every((change) => !("put" in change) || change.put.every(isSafe))) return bytes;
+  const limit = (row: StoredRow) =>
+    isSafe(row)
+      ? row
+      : Object.assign({}, row, {
+          seq: Math.min(DISTANT_SEQ + Math.floor(row.seq / 1e6), Number.MAX_SAFE_INTEGER),
+        });
+  return encodeChanges(
+    changes.map((change) => ("put" in change ? { ...change, put: change.put.map(limit) } : change)),
+  );
 }
 
 async function* listRecords(store: Store): AsyncGenerator<StoredRecord> {
