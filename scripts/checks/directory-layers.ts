@@ -48,7 +48,14 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["node.ts"],
   ],
   "packages/wallet/sdk/src": [
-    ["error.ts", "internals-key.ts", "package-copy.ts", "prevent-proxy.ts", "service-restrictions.ts"],
+    [
+      "error.ts",
+      "internals-key.ts",
+      "known-fields.ts",
+      "package-copy.ts",
+      "prevent-proxy.ts",
+      "service-restrictions.ts",
+    ],
     ["token-id.ts"],
     ["store/", "signing/", "scan/"],
     ["account/subaddresses/"],

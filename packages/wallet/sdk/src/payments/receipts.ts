@@ -16,12 +16,12 @@ import type { AccountSource } from "../account/account-source.ts";
 import { paymentRequestIdOf } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
+import { describeNonRecord } from "../known-fields.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { readContact } from "./contacts.ts";
 import { prefixOf } from "./journal/attempt.ts";
 import { outputsOf, type PaymentRecord } from "./journal/state.ts";
-import { describeNonRecord } from "./model/field-matching.ts";
 import { canonicalLeg, type PaymentTerms, payeesOf } from "./model/terms.ts";
 import { isPaidBy } from "./sender.ts";
 

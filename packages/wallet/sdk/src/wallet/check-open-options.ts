@@ -1,5 +1,5 @@
 /** Checks the options of `openWallet` for JavaScript callers. Pages load this module, so it must not import cryptography. */
-import { describeNonRecord, isObject, readField } from "../payments/model/field-matching.ts";
+import { describeNonRecord, isObject, readField } from "../known-fields.ts";
 
 /** The place where the wallet runs, which decides how a store and a network are passed. */
 export type Runtime = "direct" | "worker" | "native";

@@ -5,10 +5,11 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
+import { isObject, readField } from "../../known-fields.ts";
 import { parseAmount } from "../../parse-amount.ts";
 import { findTokenId, readTokenId } from "../../token-id.ts";
 import type { TokenSource } from "../../tokens.ts";
-import { findResembled, isObject, readField } from "./field-matching.ts";
+import { findResembled } from "./field-matching.ts";
 import { generateKey } from "./payment-ids.ts";
 
 /**

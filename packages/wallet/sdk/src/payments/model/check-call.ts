@@ -6,6 +6,7 @@
  * must not import cryptography.
  */
 import { SdkError } from "../../error.ts";
+import { describeNonRecord, isObject, readField } from "../../known-fields.ts";
 import { normalize, PARAMETER_GROUP, resemblesIdempotencyKey } from "../../service-restrictions.ts";
 import { findTokenId } from "../../token-id.ts";
 import {
@@ -21,15 +22,12 @@ import {
 import {
   canTake,
   couldMean,
-  describeNonRecord,
   findAmountToken,
   findResembled,
   findSpelled,
   findToken,
-  isObject,
   isSameValue,
   listNames,
-  readField,
 } from "./field-matching.ts";
 
 const RESTRICTING = Object.keys(FIELDS).filter(isRestricting);

@@ -1,26 +1,10 @@
 /** Decides which field a caller meant by a name, and whether a value suits that field. */
+import { isObject, readField } from "../../known-fields.ts";
 import { findNamedToken, parseAmount } from "../../parse-amount.ts";
 import { isTypo, normalize, resemblesFeeLimit, resemblesIdempotencyKey } from "../../service-restrictions.ts";
 import { findTokenId } from "../../token-id.ts";
 import { findUnit, STANDARD_TOKENS } from "../../tokens.ts";
 import { FIELDS, type Field, type FieldName, type ValueKind } from "./call-table.ts";
-
-export function isObject(value: unknown): value is object {
-  return typeof value === "object" && value !== null;
-}
-
-/** Returns a field of any value, or undefined if the field is null. */
-export function readField(record: unknown, name: string): unknown {
-  return isObject(record) ? (Reflect.get(record, name) ?? undefined) : undefined;
-}
-
-/** Returns the type of a value that cannot hold fields, or undefined for an ordinary object. */
-export function describeNonRecord(value: unknown): string | undefined {
-  if (!isObject(value)) return value === null || value === undefined ? String(value) : `a ${typeof value}`;
-  if (typeof readField(value, "then") === "function") return "a promise, which needs `await`";
-  if (Symbol.iterator in value) return "a list or a map";
-  return canTake("signal", value, undefined) ? "an AbortSignal, which belongs in `signal`" : undefined;
-}
 
 /** Returns the names of an object's own and inherited fields, but not its methods. An ORM's columns are often getters. */
 export function listNames(record: object): readonly string[] {
