@@ -182,18 +182,22 @@ describe("mobilecoin", () => {
 
   test("signs offline using files that only their owner can read", async () => {
     const secrets = join(directory, "mc_secrets.json");
-    expect(await mobilecoinHere(["signer", "create", "--output", secrets])).toMatchObject({
+    const passphrase = ["--passphrase-file", join(directory, "signer-passphrase")];
+    writeFileSync(join(directory, "signer-passphrase"), "a long passphrase");
+    const create = ["signer", "create", "--output", secrets, ...passphrase];
+    expect(await mobilecoinHere(create)).toMatchObject({
       status: 0,
       err: "",
     });
     expect(statSync(secrets).mode & 0o077).toBe(0);
-    expect(await mobilecoinHere(["signer", "create", "--output", secrets])).toMatchObject({ status: 1 });
+    expect(await mobilecoinHere(create)).toMatchObject({ status: 1 });
     const info = join(directory, "account.json");
     const result = await mobilecoinHere([
       "signer",
       "get-account",
       "--secret-file",
       secrets,
+      ...passphrase,
       "--output",
       info,
     ]);

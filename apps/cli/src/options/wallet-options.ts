@@ -27,10 +27,15 @@ export function addAccountOptions(command: Command): Command {
   return addDataDirOption(command)
     .option("--network <name>", `${NETWORK_NAMES} (default: the devnet in the data directory)`)
     .addOption(proxyOption())
-    .option(
-      "--passphrase-file <file>",
-      "read the passphrase of an encrypted account from this file (default: $MC_PASSWORD, or prompt)",
-    );
+    .addOption(passphraseFileOption());
+}
+
+/** Returns `--passphrase-file`, whose value `readAccountPassphrase` takes. */
+export function passphraseFileOption(): Option {
+  return new Option(
+    "--passphrase-file <file>",
+    "read the passphrase of an encrypted account from this file (default: $MC_PASSWORD, or prompt)",
+  );
 }
 
 export function addWalletOptions(command: Command): Command {

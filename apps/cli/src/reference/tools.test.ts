@@ -59,6 +59,7 @@ test("fails to decode a b58 code whose content has an unknown type", async () =>
 test("accepts options before the subcommand, as reference scripts pass them", async () => {
   const secrets = join(directory, "secrets.json");
   const output = join(directory, "account.json");
+  vi.stubEnv("MC_PASSWORD", "a long passphrase");
   await run("transaction-signer", "create", "-o", secrets);
   await run("transaction-signer", "-s", secrets, "get-account", "--output", output);
   expect(readFileSync(output, "utf8")).toContain("view_private");

@@ -75,6 +75,19 @@ describe("mobilecoin signer sign-tx", () => {
     );
   });
 
+  test("signs with an encrypted secrets file", async () => {
+    const passphrase = ["--passphrase-file", path("passphrase")];
+    writeFileSync(path("passphrase"), "a long passphrase");
+    const terminal = { out: new PassThrough(), err: new PassThrough() };
+    await runWords(["signer", "import", secrets.mnemonic, "-o", path("encrypted"), ...passphrase], {
+      terminal,
+    });
+    await signTx(undefined, "--secret-file", path("encrypted"), ...passphrase);
+    expect(txSignResponseFile.parse(readFileSync(path("signed"), "utf8")).tx.prefix).toEqual(
+      request.txPrefix,
+    );
+  });
+
   test("signs on a terminal after confirmation, or with --yes", async () => {
     expect((await signTx("y\n")).err).toContain("Sign this transaction? [y/N]");
     expect((await signTx("", "--yes")).err).not.toContain("[y/N]");

@@ -6,7 +6,9 @@ import { deviceEmulatorOption } from "../../options/device-options.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
 import { allowOptionsBeforeSubcommand } from "../../options/option-guards.ts";
 import { addOverwriteOption, examples } from "../../options/shared-options.ts";
+import { passphraseFileOption } from "../../options/wallet-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
+import type { NewSecretsOptions } from "./secrets-file.ts";
 import type { SignerOptions, SignTxOptions, SyncTxosOptions } from "./signer-files.ts";
 
 const SECRETS_FILE = "mc_secrets.json";
@@ -15,6 +17,7 @@ const FULL_SERVICE_SECRETS_FILE = "mc_account_secrets.json";
 /** Adds `mobilecoin signer`, the offline signer, which uses the reference file formats (02 section 2.20). */
 export function addSignerCommands(program: Command, context: CommandContext): void {
   const files = () => import("./signer-files.ts");
+  const secrets = () => import("./secrets-file.ts");
   const signer = program
     .command("signer")
     .description("sign transactions offline: keys stay on this machine, and only JSON files are exchanged")
@@ -28,21 +31,17 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       ),
     );
 
-  signer
-    .command("create")
-    .description("create a secrets file with a new recovery phrase")
-    .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
-    .action(async ({ output }: SignerOptions) => (await files()).createSecrets(output));
+  withNewSecrets(signer.command("create"))
+    .description("create an encrypted secrets file with a new recovery phrase")
+    .action(async (options: NewSecretsOptions) => (await secrets()).createSecrets(context, options));
 
-  signer
-    .command("import [phrase...]")
+  withNewSecrets(signer.command("import [phrase...]"))
     .description(
-      "create a secrets file from an existing recovery phrase (default: prompt, or read standard input)",
+      "create an encrypted secrets file from a recovery phrase or another secrets file (default: prompt, or read standard input)",
     )
-    .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
     .addOption(new IgnoredOption("-n, --name <name>", "secrets files do not store a name"))
-    .action(async (words: readonly string[], { output }: SignerOptions) =>
-      (await files()).importSecrets(context, output, words),
+    .action(async (words: readonly string[], options: NewSecretsOptions) =>
+      (await secrets()).importSecrets(context, options, words),
     );
 
   withSecrets(signer.command("get-account"))
@@ -111,6 +110,16 @@ function resolveSecretsFile(command: Command): void {
   command.setOptionValue("secretFile", file);
 }
 
+function withNewSecrets(command: Command): Command {
+  return command
+    .requiredOption("-o, --output <file>", "file to write, .json; never overwritten")
+    .addOption(passphraseFileOption())
+    .option(
+      "--unencrypted",
+      "store the recovery phrase in the clear, so that full-service's signer can read it",
+    );
+}
+
 function withSecrets(command: Command): Command {
   return addOverwriteOption(
     command
@@ -120,10 +129,12 @@ function withSecrets(command: Command): Command {
         SECRETS_FILE,
       )
       .option("-a, --account-secrets-file <file>", "full-service's name for --secret-file")
+      .addOption(passphraseFileOption())
       .addOption(
         new Option("--ledger-device", "use a Ledger hardware wallet instead of a secrets file").conflicts([
           "secretFile",
           "accountSecretsFile",
+          "passphraseFile",
         ]),
       )
       .addOption(deviceEmulatorOption())

@@ -1,7 +1,9 @@
-import type { AccountKey, ViewAccountKey } from "@mobilecoin-ts/account";
+import type { ViewAccountKey } from "@mobilecoin-ts/account";
 import {
   type DeviceMemo,
   deviceMemoMac,
+  type SignerSecrets,
+  signerAccount,
   signTransaction,
   syncTxos,
   type TxoSyncRequest,
@@ -19,14 +21,18 @@ import type { Terminal } from "../../terminal/terminal.ts";
 /** The holder of the offline signer's spend key: a secrets file or a Ledger device. */
 export interface KeyHolder extends AsyncDisposable {
   readonly viewKeys: ViewAccountKey;
+  /** The contents of the secrets file, unless a device holds the keys. */
+  readonly secrets?: SignerSecrets;
   syncTxos(request: TxoSyncRequest): Promise<TxoSyncResponse>;
   memoMac(memo: DeviceMemo): Promise<Uint8Array>;
   sign(request: TxSignRequest): Promise<TxSignResponse>;
 }
 
 /** Returns a key holder that uses an account's keys in this process. */
-export function localKeyHolder(account: AccountKey): KeyHolder {
+export function localKeyHolder(secrets: SignerSecrets, accountIndex: number): KeyHolder {
+  const account = signerAccount(secrets, accountIndex);
   return {
+    secrets,
     viewKeys: account.viewAccountKey(),
     syncTxos: async (request) => syncTxos(account, request),
     memoMac: async (memo) => deviceMemoMac(account, memo),

@@ -1,17 +1,13 @@
 import { AccountError, addressOfPrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
-import { decodeText, formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
+import { decodeText } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import {
   accountInfoFile,
-  createSignerSecrets,
-  importSignerSecrets,
   reviewSignRequest,
   type SignerSecrets,
   signerAccount,
   signerAccountId,
-  signerAccountInfo,
-  signerSecretsFile,
   TransactionError,
   type TxoSyncRequest,
   txoSyncResponseFile,
@@ -20,13 +16,12 @@ import {
 import type { CommandContext } from "../../context/command-context.ts";
 import { confirmSigning } from "../../context/confirm-signing.ts";
 import { CliError } from "../../core/cli-error.ts";
-import { createSecretFile, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
+import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import { accountInfoOf } from "../../ledger-device/open-device.ts";
 import type { DeviceOptions } from "../../options/device-options.ts";
-import { readPhraseOrKeyFile, warnOfShortPhrase } from "../../terminal/phrase-input.ts";
-import type { Terminal } from "../../terminal/terminal.ts";
 import { describeSignRequest } from "./describe-sign-request.ts";
 import { deviceKeyHolder, type KeyHolder, localKeyHolder } from "./key-holder.ts";
+import { parseSecrets, requireJson } from "./secrets-file.ts";
 import { isResponseWith, readSignRequest, readSyncRequest } from "./signer-requests.ts";
 
 /**
@@ -38,6 +33,7 @@ const SIBLING_ACCOUNTS = 20;
 /** The options that the offline signer's commands share. */
 export interface SignerOptions extends DeviceOptions {
   readonly secretFile: string;
+  readonly passphraseFile?: string;
   /** Whether to use a Ledger device instead of the secrets file. */
   readonly ledgerDevice?: boolean;
   readonly account: string;
@@ -60,37 +56,21 @@ export interface SignTxOptions extends SignerRequestOptions {
   readonly subaddress?: readonly bigint[];
 }
 
-export function createSecrets(output: string): void {
-  writeSecrets(output, () => createSignerSecrets());
-}
-
-export async function importSecrets(
-  { terminal }: CommandContext,
-  output: string,
-  words: readonly string[],
-): Promise<void> {
-  // Check the name before the user types a recovery phrase.
-  requireJson(output);
-  const phrase = words.length > 0 ? words.join(" ") : await readPhraseOrKeyFile(terminal);
-  writeSecrets(output, () => importSignerSecrets(phrase));
-  if (words.length > 0) warnOfShortPhrase(terminal, phrase);
-}
-
-export async function writeAccountInfo({ terminal }: CommandContext, options: SignerOptions): Promise<void> {
+export async function writeAccountInfo(context: CommandContext, options: SignerOptions): Promise<void> {
   const write = resultWriter(options, (json) => accountInfoFile.parse(json) !== undefined, { secret: true });
-  await using keys = await keyHolderOf(terminal, options);
+  await using keys = await keyHolderOf(context, options);
   write(accountInfoFile.format(accountInfoOf(keys.viewKeys, accountIndex(options))));
 }
 
-export async function writeKeyImages({ terminal }: CommandContext, options: SyncTxosOptions): Promise<void> {
+export async function writeKeyImages(context: CommandContext, options: SyncTxosOptions): Promise<void> {
   const write = resultWriter(
     options,
     (json) => isResponseWith(json, ["synced_txos"]) || txoSyncResponseFile.parse(json) !== undefined,
   );
   const { request, formatResponse } = readSyncRequest(readJsonFile(options.input), options.input);
-  await using keys = await keyHolderOf(terminal, options);
+  await using keys = await keyHolderOf(context, options);
   const own = keys.viewKeys.defaultSubaddress;
-  requireOwnRequest(request, own, options);
+  requireOwnRequest(request, keys, options);
   write(formatResponse(await keys.syncTxos({ ...request, signerAccountId: signerAccountId(own) })));
 }
 
@@ -100,12 +80,16 @@ export async function writeKeyImages({ terminal }: CommandContext, options: Sync
  *
  * @throws CliError unless the request's account id derives from the signer's keys.
  */
-function requireOwnRequest(request: TxoSyncRequest, own: PublicAddress, options: SyncTxosOptions): void {
+function requireOwnRequest(
+  request: TxoSyncRequest,
+  { viewKeys, secrets }: KeyHolder,
+  options: SyncTxosOptions,
+): void {
   const knownId = request.signerAccountId ?? resolveSignerAccountId(request.accountId, options.address);
   const accountId = knownId ?? request.accountId;
-  if (equalBytes(accountId, signerAccountId(own))) return;
+  if (equalBytes(accountId, signerAccountId(viewKeys.defaultSubaddress))) return;
   const isDevice = options.ledgerDevice === true;
-  if (!isDevice) rejectIfSibling(accountId, options);
+  if (secrets !== undefined) rejectIfSibling(accountId, secrets, options);
   const signer = isDevice
     ? `the Ledger device's account ${options.account}`
     : `account ${options.account} of ${options.secretFile}`;
@@ -155,8 +139,7 @@ function resolveSignerAccountId(accountId: Uint8Array, code: string | undefined)
  *
  * @throws CliError if the id belongs to one of the phrase's first `SIBLING_ACCOUNTS` accounts.
  */
-function rejectIfSibling(accountId: Uint8Array, options: SignerOptions): void {
-  const secrets = readSecrets(options);
+function rejectIfSibling(accountId: Uint8Array, secrets: SignerSecrets, options: SignerOptions): void {
   for (let index = 0; index < SIBLING_ACCOUNTS; index++) {
     if (!equalBytes(accountId, signerAccountId(signerAccount(secrets, index).defaultSubaddress))) continue;
     throw new CliError(
@@ -181,7 +164,7 @@ export async function writeSignedTransaction(context: CommandContext, options: S
   );
   // Read the file only once, so that the signed transaction is the same one that the user reviewed.
   const json = readJsonFile(options.input);
-  await using keys = await keyHolderOf(context.terminal, options);
+  await using keys = await keyHolderOf(context, options);
   const { request, formatResponse } = await readSignRequest(json, options.input, keys, options.asRequest);
   const outputs = verified(options.input, () =>
     reviewSignRequest(keys.viewKeys, request, options.subaddress),
@@ -202,10 +185,12 @@ function verified<T>(path: string, verify: () => T): T {
   }
 }
 
-async function keyHolderOf(terminal: Terminal, options: SignerOptions): Promise<KeyHolder> {
-  return options.ledgerDevice === true
-    ? deviceKeyHolder(terminal, options, accountIndex(options))
-    : localKeyHolder(signerAccount(readSecrets(options), accountIndex(options)));
+async function keyHolderOf(context: CommandContext, options: SignerOptions): Promise<KeyHolder> {
+  const { secretFile, passphraseFile } = options;
+  const index = accountIndex(options);
+  if (options.ledgerDevice === true) return deviceKeyHolder(context.terminal, options, index);
+  const secrets = await parseSecrets(context, readJsonFile(secretFile), secretFile, passphraseFile);
+  return localKeyHolder(secrets, index);
 }
 
 function accountIndex({ account }: SignerOptions): number {
@@ -213,20 +198,9 @@ function accountIndex({ account }: SignerOptions): number {
   return Number(account);
 }
 
-function requireJson(path: string): void {
-  if (/\.json$/i.test(path)) return;
-  throw new CliError(`${path} does not end in .json`, {
-    advice: "the signer's files are JSON and must have the .json extension",
-  });
-}
-
 function readJsonFile(path: string): string {
   requireJson(path);
   return readTextFile(path);
-}
-
-function readSecrets({ secretFile }: SignerOptions): SignerSecrets {
-  return signerSecretsFile.parse(readJsonFile(secretFile), { name: secretFile });
 }
 
 /**
@@ -240,23 +214,11 @@ function resultWriter(
 ): (json: string) => void {
   requireJson(output);
   const rule = {
-    inputs: [secretFile, rest.input],
+    inputs: [secretFile, rest.passphraseFile, rest.input],
     isOwn: (content: Uint8Array) => isResult(decodeText(content)),
     overwrite,
     secret,
   };
   requireFreeOutput(output, rule);
   return (json) => writeOutput(output, json, rule);
-}
-
-/** Writes a secrets file that only its owner can read. Never overwrites an existing file. */
-function writeSecrets(path: string, createSecrets: () => SignerSecrets): void {
-  requireJson(path);
-  const secrets = createSecrets();
-  // full-service's signer requires the public account information next to the phrase.
-  const accountInfo = parseJson(accountInfoFile.format(signerAccountInfo(secrets)));
-  const text = formatJson(
-    new Map([...mapOf(parseJson(signerSecretsFile.format(secrets))), ["account_info", accountInfo]]),
-  );
-  createSecretFile(path, text);
 }

@@ -85,7 +85,7 @@ beforeAll(async () => {
     noApiKey: true,
     scryptCostLog2: 4,
   });
-  await signer("create", "--output", path("secrets"));
+  await signer("create", "--unencrypted", "--output", path("secrets"));
   await signer("get-account", "--account-secrets-file", path("secrets"), "--output", path("account"));
   const { view_private: view_private_key, spend_public: spend_public_key } = load("account");
   const { account } = (await call("import_view_only_account", { view_private_key, spend_public_key })).result;
@@ -118,7 +118,7 @@ async function syncWith(secrets: string, request: object, ...flags: readonly str
 test("another account's secrets are rejected for every form of a sync request", async () => {
   const response = await call("create_view_only_account_sync_request", { account_id: accountId });
   const { txo_sync_request } = response.result;
-  await signer("create", "--output", path("stranger"));
+  await signer("create", "--unencrypted", "--output", path("stranger"));
   for (const request of [response, response.result, { txo_sync_request }, txo_sync_request])
     await expect(syncWith("stranger", request)).rejects.toThrow("is not account 0 of");
   expect(existsSync(path("synced"))).toBe(false);
@@ -134,7 +134,8 @@ describe("a view-only Fog account", () => {
   let request: { readonly account_id: string };
 
   beforeAll(async () => {
-    for (const name of ["fog", "fog-stranger"]) await signer("create", "--output", path(name));
+    for (const name of ["fog", "fog-stranger"])
+      await signer("create", "--unencrypted", "--output", path(name));
     const { view_private, spend_public } = load("fog").account_info;
     const imported = await call("import_view_only_account", {
       view_private_key: view_private,
