@@ -27,13 +27,17 @@ interface Share {
  */
 export class QueryPlan {
   readonly #queried = new Set<UserRng>();
+  readonly #minCount: number;
   readonly #initialCount: number;
   /** The number of search keys in all initial queries, or in the last follow-up query. */
   #size = 0;
 
-  constructor(startBlock: bigint, endBlock: bigint) {
+  /** @param expectedRecords The number of records that one user can have without causing a follow-up query. */
+  constructor(startBlock: bigint, endBlock: bigint, expectedRecords = 0) {
+    // Only a key without a record shows that a search is complete.
+    this.#minCount = Math.min(Math.max(MIN_SEARCH_KEYS, expectedRecords + 1), CATCH_UP.searchKeys);
     const isCatchUp = startBlock === 0n || endBlock - startBlock > CATCH_UP.blocks;
-    this.#initialCount = isCatchUp ? CATCH_UP.searchKeys : MIN_SEARCH_KEYS;
+    this.#initialCount = isCatchUp ? CATCH_UP.searchKeys : this.#minCount;
   }
 
   /** Returns the contents of the next query, given the users that may have more records. */
@@ -43,7 +47,7 @@ export class QueryPlan {
   }
 
   #initial(users: readonly UserRng[]): readonly Share[] {
-    const group = users.slice(0, MAX_SEARCH_KEYS / MIN_SEARCH_KEYS);
+    const group = users.slice(0, Math.floor(MAX_SEARCH_KEYS / this.#minCount));
     const count = Math.min(this.#initialCount, Math.floor(MAX_SEARCH_KEYS / group.length));
     for (const user of group) this.#queried.add(user);
     const shares = group.map((user) => ({

@@ -13,14 +13,22 @@ import { readFormerOffers } from "../migrations/offers.ts";
 import type { Earmarks } from "../payments/plan/planner.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { hasExpired, isSameOffer, OfferLog, readTombstone } from "./offer-log.ts";
+import { mergeWindows, type OfferWindow, offerWindowCodec } from "./offer-windows.ts";
 
 /** The record kind for the single record that lists the account's offers. */
 const OFFERS = "offers";
 
 type Offers = readonly SignedContingentInput[];
 
-const offersCodec = message<{ readonly offers: Offers }>("Offers", {
+interface OfferList {
+  readonly offers: Offers;
+  /** An offer's window stays here until it ends, even if the offer closes and leaves `offers` earlier. */
+  readonly windows: readonly OfferWindow[];
+}
+
+const offersCodec = message<OfferList>("Offers", {
   offers: f.repeated(1, signedContingentInputCodec),
+  windows: f.repeated(2, offerWindowCodec),
 });
 
 /**
@@ -39,6 +47,7 @@ export class GiftsAndOffers implements Earmarks {
    * same output.
    */
   #offers: ReadonlyMap<string, Offers> = new Map();
+  #windows: readonly OfferWindow[] = [];
 
   /** @param onChange Called when an offer is added or removed. */
   constructor(records: WalletRecords, source: AccountSource, onChange: () => void) {
@@ -51,6 +60,12 @@ export class GiftsAndOffers implements Earmarks {
   /** The account's offers that can still be taken. */
   get offers(): Offers {
     return [...this.#offers.values()].flat().filter((offer) => this.#isOpen(offer));
+  }
+
+  /** Returns the number of outputs that the unexpired offers create if all are taken. It includes the closed ones. */
+  countOfferOutputs(): number {
+    const windows = mergeWindows(this.#windows, [], this.#source.outputs.blockCount);
+    return windows.reduce((sum, { outputCount }) => sum + outputCount, 0);
   }
 
   has(output: WalletTxOut, cancelled?: bigint): boolean {
@@ -66,10 +81,12 @@ export class GiftsAndOffers implements Earmarks {
    */
   async load(): Promise<boolean> {
     const bytes = await this.#records.get(OFFERS, "");
-    const offers =
-      bytes === undefined ? await readFormerOffers(this.#records) : offersCodec.decode(bytes).offers;
+    const { offers, windows } =
+      bytes === undefined
+        ? { offers: await readFormerOffers(this.#records), windows: [] }
+        : offersCodec.decode(bytes);
     await this.#source.outputs.load(offers.map(sciKeyImage));
-    this.#remember(offers);
+    this.#remember({ offers, windows });
     return bytes === undefined || this.offers.length < offers.length;
   }
 
@@ -110,34 +127,39 @@ export class GiftsAndOffers implements Earmarks {
         usesOwnFog && added.includes(offer),
       );
     }
-    let offers: Offers = [];
+    let list: OfferList = { offers: [], windows: [] };
     try {
       await this.#records.update(OFFERS, "", (bytes) => {
-        const stored = bytes === undefined ? this.offers : offersCodec.decode(bytes).offers;
-        offers = [...stored.filter((offer) => this.#isOpen(offer)), ...added];
-        return offersCodec.encode({ offers });
+        const stored =
+          bytes === undefined ? { offers: this.offers, windows: this.#windows } : offersCodec.decode(bytes);
+        list = {
+          offers: [...stored.offers.filter((offer) => this.#isOpen(offer)), ...added],
+          windows: mergeWindows(stored.windows, [...stored.offers, ...added], outputs.blockCount),
+        };
+        return offersCodec.encode(list);
       });
     } catch (error) {
-      if (!added.some((offer) => offers.includes(offer))) throw error;
+      if (!added.some((offer) => list.offers.includes(offer))) throw error;
       // A store can throw even though the write succeeded. A retry would then reserve a second output.
-      offers = await this.#readBack(added, error);
+      list = await this.#readBack(added, error);
     }
-    this.#remember(offers);
+    this.#remember(list);
   }
 
   /** Returns the stored offers if a failed write did store `added`. Otherwise, throws `cause` or `OutcomeUnknown`. */
-  async #readBack(added: Offers, cause: unknown): Promise<Offers> {
+  async #readBack(added: Offers, cause: unknown): Promise<OfferList> {
     const bytes = await this.#records.get(OFFERS, "").catch(() => {
       const message =
         "the wallet's store failed, so the offer may have been stored; check swaps.list before you retry";
       throw new SdkError("OutcomeUnknown", message, { cause });
     });
-    const offers = bytes === undefined ? [] : offersCodec.decode(bytes).offers;
-    if (added.every((offer) => offers.some((other) => isSameOffer(other, offer)))) return offers;
+    const list = offersCodec.decode(bytes ?? new Uint8Array(0));
+    if (added.every((offer) => list.offers.some((other) => isSameOffer(other, offer)))) return list;
     throw cause;
   }
 
-  #remember(offers: Offers): void {
+  #remember({ offers, windows }: OfferList): void {
+    this.#windows = mergeWindows(windows, offers, this.#source.outputs.blockCount);
     const summary = () => [...this.#offers].map(([keyImage, { length }]) => `${keyImage} ${length}`).join();
     const before = summary();
     this.#offers = Map.groupBy(offers, (offer) => bytesToHex(sciKeyImage(offer)));

@@ -43,7 +43,11 @@ export function readTombstone({ txIn }: SignedContingentInput): bigint {
 
 /** Returns whether an offer has expired by the block with this index. */
 export function hasExpired(offer: SignedContingentInput, blockIndex: bigint): boolean {
-  const tombstoneBlock = readTombstone(offer);
+  return isPastTombstone(readTombstone(offer), blockIndex);
+}
+
+/** Works like `hasExpired` for a result of `readTombstone`. */
+export function isPastTombstone(tombstoneBlock: bigint, blockIndex: bigint): boolean {
   return tombstoneBlock !== 0n && tombstoneBlock <= blockIndex;
 }
 
