@@ -163,8 +163,8 @@ export interface SdkErrorData {
    */
   readonly TombstonePassed: ErrorData;
   /**
-   * The payment may or may not have been made, because the ledger was unreachable for too long or the wallet was
-   * closed. `isCancelRequested` is set if `cancel` has stopped a payment that can still land.
+   * The payment may or may not have been made, because the ledger was unreachable for too long, the network's
+   * enclaves are not trusted (the cause is then `AttestationRefused`), or the wallet was closed. `isCancelRequested` is set if `cancel` has stopped a payment that can still land.
    * @remedy Retry only with the same idempotency key, or call `payment.confirmed()` to keep waiting.
    * @retryable no
    */

@@ -11,6 +11,7 @@ export { findPasswordProblem } from "./key-store/password-problem.ts";
 export { createDevnetCredentials, fetchDevnetCredentials } from "./network/devnet-credentials.ts";
 export { isDevnet } from "./network/is-devnet.ts";
 export { LOCAL_NETWORK } from "./network/local-network-url.ts";
+export { isBlockedByAttestation } from "./network/untrusted-enclave.ts";
 export { findNamedToken, parseAmount } from "./parse-amount.ts";
 export { decideOutcome, readStoredOutcome, type UnknownReason } from "./payments/key-outcome.ts";
 export { checkAction, checkCall } from "./payments/model/check-call.ts";

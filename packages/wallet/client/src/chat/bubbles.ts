@@ -137,7 +137,7 @@ export function drawDraft(
     status,
     requestId: request && messages.listRequests(to, request.name, observer)[0]?.requestId,
     // An error next to a paid amount would invite a second payment. The missing `messageId` shows that it is unannounced.
-    error: status === "paid" ? undefined : (item.error ?? flow.cancelError),
+    error: status === "paid" ? undefined : (item.error ?? flow.cancelError ?? flow.attestationError),
     actions: {
       ...(canReview && { review: () => actions.reviewDraft(key) }),
       ...(allowed.includes("cancel") && { cancel: () => actions.cancelDraft(key) }),

@@ -1,5 +1,11 @@
 import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
-import { checkAction, checkCall, INTERNALS, SdkError } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  checkAction,
+  checkCall,
+  INTERNALS,
+  isBlockedByAttestation,
+  SdkError,
+} from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { type Watch, watchChanges } from "./change-feed.ts";
 import { ExternalStore, toError } from "./external-store.ts";
@@ -224,7 +230,7 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   async #mayReturnChange(ids: readonly string[]): Promise<boolean> {
     // The next poll repeats a failed read.
     const steps = await Promise.all(ids.map((id) => this.#wallet[INTERNALS].findNextStep(id).catch(toError)));
-    return steps.some((step) => step !== "approveFee");
+    return steps.some((step) => step !== "approveFee" && !isBlockedByAttestation(step));
   }
 
   readonly confirm = (...args: readonly unknown[]): void => {

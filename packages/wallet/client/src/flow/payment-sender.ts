@@ -9,6 +9,7 @@ import {
   createIdempotencyKey,
   decideOutcome,
   INTERNALS,
+  isBlockedByAttestation,
   isKeyError,
   readKeyRejection,
   readOutcome,
@@ -69,6 +70,8 @@ export interface SenderState extends PaymentState {
   readonly wasAbsent?: boolean;
   readonly nextStep?: Awaited<ReturnType<FlowWallet[typeof INTERNALS]["findNextStep"]>>;
   readonly cancelError?: Error | undefined;
+  /** Defined while untrusted enclaves keep the payment from being sent or tracked. */
+  readonly attestationError?: Error | undefined;
   readonly loadedReceipt?: { readonly id: string; readonly text: string };
 }
 
@@ -196,6 +199,7 @@ export class PaymentSender extends ExternalStore<SenderState> {
       ...(payment ? this.#describe({ payment }) : IDLE),
       nextStep: undefined,
       cancelError: undefined,
+      attestationError: undefined,
     });
     if (this.#watch !== undefined) void this.#refresh();
   }
@@ -218,6 +222,7 @@ export class PaymentSender extends ExternalStore<SenderState> {
       error: undefined,
       nextStep: undefined,
       cancelError: undefined,
+      attestationError: undefined,
     });
     void this.#follow(true);
     const result = await send({ check, onSaved: () => void this.#refresh() }).then(
@@ -303,7 +308,11 @@ export class PaymentSender extends ExternalStore<SenderState> {
     const nextStep = mayNeedStep
       ? await this.#wallet[INTERNALS].findNextStep(payment.id).catch(toError)
       : undefined;
-    if (nextStep instanceof Error || generation !== this.#generation) return false;
+    if (generation !== this.#generation) return false;
+    const attestationError = isBlockedByAttestation(nextStep) ? nextStep : undefined;
+    if (attestationError?.message !== this.read().attestationError?.message)
+      this.update({ attestationError });
+    if (nextStep instanceof Error) return false;
     const isCancelling = nextStep === "resumeCancellation";
     const cancelError = isCancelling ? getCancellations(this.#wallet).readError(payment.id) : undefined;
     const shown = this.read();

@@ -409,6 +409,27 @@ function expirePayments(): void {
   for (let i = 0; i < 60; i++) ledger.fund(stranger, [1n]);
 }
 
+test("a payment that untrusted nodes block shows the reason until it is paid", async () => {
+  const first = await confirm(() => (ledger.fate = "forgotten"));
+  await poll(() => first.bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+  first.bubble.unmount();
+  await first.wallet.close();
+  const propose = vi.spyOn(ledger, "propose").mockImplementation(async () => {
+    throw new SdkError("AttestationRefused", "untrusted", { data: { taken: "no" } });
+  });
+  const wallet = await openTab();
+  const bubble = await mountBubble(wallet);
+  const blocked = { code: "OutcomeUnknown", cause: { code: "AttestationRefused" } };
+  await expect((await wallet.payment(key))!.confirmed()).rejects.toMatchObject(blocked);
+  await poll(() => bubble.now.display.error).toMatchObject(blocked);
+  expect(bubble.now).toMatchObject({ status: "pending", error: blocked });
+  expect(describeError(bubble.now.display.error)).toMatch(/app update/);
+  ledger.fate = "appended";
+  propose.mockRestore();
+  await poll(() => bubble.now.status).toBe("paid");
+  expect(bubble.now.error).toBeUndefined();
+});
+
 describe("a stuck payment", () => {
   test("ends another review, which reports the held funds", async () => {
     const { wallet } = await confirmStuck();

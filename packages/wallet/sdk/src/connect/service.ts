@@ -1,5 +1,6 @@
 import { AttestationError } from "@mobilecoin-ts/attestation";
 import { type Clock, growingPause, pause } from "@mobilecoin-ts/runtime";
+import { isUntrusted } from "../network/untrusted-enclave.ts";
 import type { Closing } from "./closing.ts";
 import type { ServerHealth } from "./server-health.ts";
 import {
@@ -86,7 +87,8 @@ export class Service<Client> {
   /**
    * Performs a read. Retryable failures are retried, on another server if possible.
    *
-   * @throws The error that `serviceError` returns, or the signal's abort reason.
+   * @throws The error that `serviceError` returns, or the signal's abort reason. It is `AttestationRefused` only if every
+   * server has failed attestation.
    */
   read<T>(ask: Read<Client, T>, options: ReadOptions = {}): Promise<T> {
     return this.#options.closing.run(() => this.#read(ask, options));
@@ -109,17 +111,17 @@ export class Service<Client> {
         4 * Number(isLastResort(endpoint)) +
         2 * Number(!endpoint.health.isGood) +
         Number(endpoint !== this.#current);
-      let firstError: unknown;
+      const errors: unknown[] = [];
       for (const endpoint of this.#endpoints.toSorted((a, b) => rank(a) - rank(b))) {
         const others = new Set(this.#endpoints.filter((other) => other !== endpoint));
         try {
           return await this.#read(ask, { ...options, elsewhere: false }, others);
         } catch (error) {
           if (options.signal?.aborted === true || closing.isClosed) throw error;
-          firstError ??= error;
+          errors.push(error);
         }
       }
-      throw firstError ?? noServer(this.#options.name);
+      throw selectError(errors) ?? noServer(this.#options.name);
     });
   }
 
@@ -129,8 +131,10 @@ export class Service<Client> {
     excludedEndpoints = new Set<Endpoint<Client>>(),
   ): Promise<T> {
     const { clock, random, closing } = this.#options;
-    if (elsewhere && this.#current !== undefined && this.#endpoints.length > 1)
-      excludedEndpoints.add(this.#current);
+    let avoided = elsewhere && this.#endpoints.length > 1 ? this.#current : undefined;
+    if (avoided !== undefined) excludedEndpoints.add(avoided);
+    /** The errors of the servers that this read has given up on, newest first. */
+    const errors: unknown[] = [];
     let stalls = 0;
     for (let failures = 0; ; ) {
       const endpoint = this.#choose(excludedEndpoints);
@@ -150,7 +154,13 @@ export class Service<Client> {
         if (remedy === "again") failures++;
         if (remedy === "elsewhere") excludedEndpoints.add(endpoint);
         const isLast = failures === MAX_FAILURES || excludedEndpoints.size === this.#endpoints.length;
-        if (remedy === "none" || isLast) throw serviceError(error, endpoint);
+        const failure = serviceError(error, endpoint);
+        if (remedy === "elsewhere") errors.unshift(failure);
+        if (remedy !== "none" && !isLast) continue;
+        if (!isUntrusted(failure) || avoided === undefined) throw selectError([failure, ...errors]);
+        // The avoided server may be the only one that is still trusted.
+        excludedEndpoints.delete(avoided);
+        avoided = undefined;
       }
     }
   }
@@ -194,4 +204,9 @@ export class Service<Client> {
     this.#current = best;
     return best;
   }
+}
+
+/** Returns the first error of a server that may still be trusted, or else the first error. */
+function selectError(errors: readonly unknown[]): unknown {
+  return errors.find((error) => !isUntrusted(error)) ?? errors[0];
 }

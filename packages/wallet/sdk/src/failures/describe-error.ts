@@ -6,6 +6,7 @@
 import { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 import { formatAmount } from "../amounts.ts";
 import { isCodedError, SdkError, type SdkErrorCode, type SdkErrorData } from "../error.ts";
+import { isBlockedByAttestation } from "../network/untrusted-enclave.ts";
 import { readKeyRejection } from "../payments/model/key-errors.ts";
 import { findErrorOutcome } from "../payments/model/outcome.ts";
 import { type ClassifiedCode, findFailureReason, type SdkFailureReason } from "./failure-reason.ts";
@@ -172,7 +173,7 @@ const BY_ACCOUNT_CODE: Readonly<Record<AccountErrorCode, string>> = {
  * Returns a short English sentence that an app can show to its user for any error.
  *
  * If the error belongs to a payment that may have been made, the sentence warns against paying again instead of naming
- * the cause. An error that is not from the SDK gets a generic sentence. The wording can change between releases, so
+ * the cause. A failed attestation is named as well, because the user has to act. An error that is not from the SDK gets a generic sentence. The wording can change between releases, so
  * branch and translate by `code`.
  *
  * @param error Any thrown value.
@@ -190,6 +191,9 @@ const BY_ACCOUNT_CODE: Readonly<Record<AccountErrorCode, string>> = {
  * ```
  */
 export function describeError(error: unknown): string {
+  // Such a payment stays pending until the user acts.
+  const obstacle = isBlockedByAttestation(error) ? findFailureReason(error.cause) : undefined;
+  if (obstacle !== undefined) return `${MAY_BE_PAID} ${BY_REASON[obstacle]}`;
   const outcome = findErrorOutcome(error)?.outcome;
   if (outcome !== undefined && outcome !== "unpaid") return MAY_BE_PAID;
   // Another copy of the SDK may be newer, and have codes that the tables lack.

@@ -1,5 +1,5 @@
-import { createClient } from "@connectrpc/connect";
-import type { VerifiedEvidence } from "@mobilecoin-ts/attestation";
+import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { AttestationError, type VerifiedEvidence } from "@mobilecoin-ts/attestation";
 import {
   AttestedConnection,
   type AttestedConnectionOptions,
@@ -133,7 +133,10 @@ export class ConsensusConnection {
       if (Number(result) === ProposeTxResult.Ok) return { accepted: true, blockCount };
       return { accepted: false, result: nameOf(Number(result)), message: errMsg };
     } catch (error) {
-      throw nodeUnavailable(error, isSent, wasReceived);
+      // An `AttestationError` would state that nothing was sent, but the previous enclave may have the transaction.
+      const isAfterSending = wasReceived && error instanceof AttestationError;
+      const reason = isAfterSending ? ConnectError.from(error, Code.Unavailable) : error;
+      throw nodeUnavailable(reason, isSent, wasReceived);
     }
   }
 

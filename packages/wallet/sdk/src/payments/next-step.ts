@@ -1,6 +1,8 @@
+import { isUntrusted } from "../network/untrusted-enclave.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { findCancellation } from "./calls/saved-cancellations.ts";
 import type { PaymentContext } from "./context.ts";
+import { blockedByAttestation } from "./model/errors.ts";
 
 /** A step that a payment needs, and that the wallet does not take automatically. */
 export type NextStep = "resumeCancellation" | "approveFee";
@@ -10,6 +12,8 @@ const FEE_REJECTIONS: readonly (string | undefined)[] = ["TxFeeError", "FeeMapDi
 /**
  * Returns a payment's next step, if any. It requests the network's fees only if a node has rejected the payment's fee, or
  * if another process is sending the payment, because a pending payment's rejections are not stored.
+ *
+ * @throws SdkError `OutcomeUnknown` if untrusted enclaves block the payment, so that no step can help.
  */
 export async function findNextStep(
   { pipeline, network }: PaymentContext,
@@ -23,6 +27,8 @@ export async function findNextStep(
 
   const { state, attempts } = record;
   const submission = pipeline.tracker.find(id);
+  const failure = submission?.attestationFailure ?? (submission && pipeline.syncFailure);
+  if (isUntrusted(failure)) throw blockedByAttestation(failure);
   const isSentElsewhere = state.kind === "pending" && submission === undefined;
   const rejection = state.kind === "refused" ? state.result : submission?.state.rejection;
   const newest = attempts.at(-1);

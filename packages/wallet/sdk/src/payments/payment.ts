@@ -220,7 +220,8 @@ export class Payment implements PaymentTerms {
    * @throws `IdempotencyKeyReused` if the payment was cancelled, or its key has paid other payees or amounts.
    * @throws `IdempotencyKeyContested` if the ledger does not show what the key has paid.
    * @throws `StoredState` if a devnet is reverted.
-   * @throws `OutcomeUnknown` if the wallet is closed first. The payment can still land.
+   * @throws `OutcomeUnknown` if the wallet is closed first, or, with the cause `AttestationRefused`, if no consensus node
+   * or no server of a Fog service runs a trusted enclave. The payment can still land.
    * @throws The signal's reason if `signal` aborts. The payment can still land.
    * @example
    * ```ts

@@ -1,6 +1,7 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import type { SyncOptions } from "../account/account-source.ts";
 import { SdkError } from "../error.ts";
+import { isUntrusted } from "../network/untrusted-enclave.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { findCallRecord } from "./calls/call-records.ts";
@@ -26,6 +27,7 @@ import {
 import { readValue } from "./model/arguments.ts";
 import {
   beingCancelled,
+  blockedByAttestation,
   keyCancelled,
   keyReused,
   notSendable,
@@ -104,6 +106,11 @@ export class Pipeline {
     this.planner = planner;
     this.drafter = drafter;
     this.settler = settler;
+  }
+
+  /** The error of the latest sync, if it failed. */
+  get syncFailure(): unknown {
+    return this.#options.sync.latest.failure?.error;
   }
 
   /** Syncs the account, then updates its open payments from the ledger. */
@@ -328,8 +335,8 @@ export class Pipeline {
    * Waits until a payment is paid or can never be paid, regardless of which process submits it.
    *
    * @param isEnough Selects other states that end the wait.
-   * @throws SdkError `UnknownPayment`, `StoredState`, or `OutcomeUnknown` if the wallet is closed first. Throws the
-   * signal's reason if the signal aborts.
+   * @throws SdkError `UnknownPayment`, `StoredState`, or `OutcomeUnknown` if the wallet is closed first or untrusted
+   * enclaves block the payment. Throws the signal's reason if the signal aborts.
    */
   async waitForEnd(id: string, options: WaitOptions, isEnough = hasFinished): Promise<PaymentRecord> {
     const { signal, pollInterval } = options;
@@ -342,7 +349,12 @@ export class Pipeline {
       ended ??= record;
       done.abort();
     });
-    const removeWaiter = this.tracker.addWaiter(id, options);
+    let blocked: SdkError | undefined;
+    const onBlocked = (error: SdkError) => {
+      blocked = error;
+      done.abort();
+    };
+    const removeWaiter = this.tracker.addWaiter(id, { ...options, onBlocked });
     const pace = new TrackingPace(this.#options);
     let read = { endedAt: Number.NEGATIVE_INFINITY };
     const wake = AbortSignal.any([done.signal, closing, ...(signal === undefined ? [] : [signal])]);
@@ -350,10 +362,12 @@ export class Pipeline {
       while (ended === undefined) {
         const submission = this.tracker.find(id);
         const isTracked = submission !== undefined;
-        const record = isTracked ? undefined : await this.journal.read(id);
+        // Another process may have recorded an outcome that this one cannot see in the ledger.
+        const record = isTracked && blocked === undefined ? undefined : await this.journal.read(id);
         if (record !== undefined && isEnough(record)) return record;
         signal?.throwIfAborted();
         if (closing.aborted) throw outcomeUnknown("the wallet was closed");
+        if (blocked !== undefined) throw blocked;
         if (record?.state.kind === "pending") this.tracker.resume();
         else if (pace.isDue(read, pollInterval)) {
           if (!isTracked) await abortable(this.sync(), signal);
@@ -365,6 +379,7 @@ export class Pipeline {
       }
       return ended;
     } catch (error) {
+      if (isUntrusted(error)) throw blockedByAttestation(error);
       // Do not propagate a retryable error, because it would suggest to the caller that paying again is safe.
       if (!(error instanceof SdkError && error.retryable)) throw error;
       throw outcomeUnknown("the payment's status cannot be read", error);

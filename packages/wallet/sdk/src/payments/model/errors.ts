@@ -187,6 +187,11 @@ export function outcomeUnknown(reason: string, cause?: unknown): SdkError {
   return new SdkError("OutcomeUnknown", `${reason}, ${advice}`, { cause, data: { outcome: "unknown" } });
 }
 
+/** Returns the error for a payment that cannot be sent or tracked, because `cause` has rejected all of a service's enclaves. */
+export function blockedByAttestation(cause: SdkError): SdkError {
+  return outcomeUnknown(`every server of a service failed attestation (${cause.message})`, cause);
+}
+
 export function insufficientFunds(
   problem: string,
   { tokenId, amount, fee }: { readonly tokenId: bigint; readonly amount: bigint; readonly fee: bigint },

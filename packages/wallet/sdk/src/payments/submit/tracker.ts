@@ -1,8 +1,9 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { abortable, pause } from "@mobilecoin-ts/runtime";
-import { isCodedError } from "../../error.ts";
-import { outcomeUnknown } from "../model/errors.ts";
+import { isCodedError, type SdkError } from "../../error.ts";
+import { isBlockedByAttestation } from "../../network/untrusted-enclave.ts";
+import { blockedByAttestation, outcomeUnknown } from "../model/errors.ts";
 import type { WaitOptions } from "../model/prepared-payment.ts";
 import { canonicalTerms, type PaymentTerms } from "../model/terms.ts";
 import type { Intent } from "../plan/intent.ts";
@@ -18,6 +19,14 @@ import { type PaceOptions, TrackingPace } from "./tracking-pace.ts";
  * long time.
  */
 const UNREADABLE_PAUSE_MS = 5_000;
+
+/** The maximum number of syncs that wait for a lagging source before untrusted nodes are reported. */
+const MAX_CATCH_UP_SYNCS = 20;
+
+interface Waiter extends WaitOptions {
+  /** Called each time that background tracking finds that untrusted enclaves block the payment. */
+  readonly onBlocked: (error: SdkError) => void;
+}
 
 export interface TrackerOptions extends SubmissionContext, PaceOptions {
   readonly random: RandomBytes;
@@ -45,7 +54,7 @@ export class Tracker {
   readonly calls = new RunningCalls<CallDetails>();
   readonly #options: TrackerOptions;
   readonly #submissions = new Map<string, Submission>();
-  readonly #waiters = new Set<WaitOptions & { readonly id: string }>();
+  readonly #waiters = new Set<Waiter & { readonly id: string }>();
   /** The signal of the call that last ran each submission. */
   readonly #lastSignals = new WeakMap<Submission, AbortSignal>();
   /** The `resubmitInterval` that a caller last specified for each submission. Background tracking continues with it. */
@@ -91,7 +100,7 @@ export class Tracker {
   }
 
   /** Applies a waiting caller's `onRetry`, `pollInterval` and `resubmitInterval` to background tracking. Returns an unsubscribe function. */
-  addWaiter(id: string, options: WaitOptions): () => void {
+  addWaiter(id: string, options: Waiter): () => void {
     const waiter = { ...options, id };
     this.#waiters.add(waiter);
     return () => this.#waiters.delete(waiter);
@@ -207,7 +216,7 @@ export class Tracker {
     return AbortSignal.any([this.closing, signal ?? this.closing]);
   }
 
-  #listWaiters(id: string): WaitOptions[] {
+  #listWaiters(id: string): Waiter[] {
     return [...this.#waiters].filter((waiter) => waiter.id === id);
   }
 
@@ -254,6 +263,8 @@ export class Tracker {
     };
     const isFinished = () => this.find(submission.id) !== submission || isEnough();
     const isPaced = options.pollInterval === undefined;
+    // Only a later proposal counts, because the device's clock or the nodes may have been corrected since.
+    const earlierFailure = submission.attestationFailure;
     // The first step has its own sync, because the caller may be retrying after a failed one. If a node has accepted the
     // payment and Fog will announce its block, that sync would only delay the next one.
     const isFirstSyncDue = () => !(submission.state.isAccepted && sync.confirmCurrent());
@@ -265,8 +276,12 @@ export class Tracker {
         submission.step({ ...step, ...(resubmitInterval !== undefined && { resubmitInterval }) }),
         signal,
       );
+      const failure =
+        submission.attestationFailure === earlierFailure ? undefined : submission.attestationFailure;
+      if (failure !== undefined && !isFinished()) await this.#catchUp(isFinished, signal);
       if (isFinished()) return;
       signal?.throwIfAborted();
+      if (failure !== undefined) throw blockedByAttestation(failure);
       const { proposals, isAccepted } = submission.state;
       if (proposals.of !== before.proposals.of || isAccepted !== before.isAccepted) pace.restart();
 
@@ -286,11 +301,32 @@ export class Tracker {
       const readKind = () => this.#options.journal.open.get(submission.id)?.state.kind;
       const kind = readKind();
       const hasChanged = () => submission.hasEnded || readKind() !== kind;
-      // Ignore an unknown outcome of the blocking payment. The next step will also fail to read the ledger, and will
-      // report the error.
-      await this.#run(blocker, hasChanged, signal === undefined ? {} : { signal }).catch(() =>
-        pause(clock, pollInterval, signal),
-      );
+      await this.#run(blocker, hasChanged, signal === undefined ? {} : { signal }).catch((error: unknown) => {
+        if (isBlockedByAttestation(error)) throw error;
+        // Ignore any other unknown outcome of the blocking payment. The next step will also fail to read the ledger, and
+        // will report the error.
+        return pause(clock, pollInterval, signal);
+      });
+    }
+  }
+
+  /** Settles the payments in the blocks that the nodes already have, which needs no attested node. Never throws. */
+  async #catchUp(isFinished: () => boolean, signal: AbortSignal | undefined): Promise<void> {
+    const { network, sync, settler, clock } = this.#options;
+    try {
+      const { blockCount } = await abortable(network.networkState(), signal);
+      for (let syncs = 0; syncs < MAX_CATCH_UP_SYNCS; syncs++) {
+        await sync.syncLedger(signal && { signal });
+        const isCurrent = sync.source.outputs.blockCount >= blockCount;
+        await abortable(
+          settler.settleAll((id) => this.find(id)?.canRebuild === true),
+          signal,
+        );
+        if (isCurrent || isFinished()) return;
+        await pause(clock, sync.source.pollInterval, signal);
+      }
+    } catch {
+      // The caller reports an unknown outcome, which is also true if the ledger cannot be read.
     }
   }
 
@@ -302,9 +338,11 @@ export class Tracker {
     };
     const run = async () => {
       while (!signal.aborted && !submission.hasEnded) {
-        await this.ended(submission, { signal, onRetry }).catch(() =>
-          pause(this.#options.clock, UNREADABLE_PAUSE_MS, signal),
-        );
+        await this.ended(submission, { signal, onRetry }).catch((error: unknown) => {
+          if (isBlockedByAttestation(error))
+            for (const waiter of this.#listWaiters(submission.id)) waiter.onBlocked(error);
+          return pause(this.#options.clock, UNREADABLE_PAUSE_MS, signal);
+        });
       }
     };
     this.#background.set(
