@@ -15,7 +15,12 @@ import {
 } from "../../packages/wallet/service/src/api/rest/webhooks/signature.ts";
 import { synced } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { API_KEY, SHOP, TestShop } from "../../packages/wallet/service/src/testing/test-shop.ts";
-import { generateTypes, TYPES_FILE } from "../../scripts/generate/client-types.ts";
+import {
+  FIELDS_FILE,
+  generateFields,
+  generateTypes,
+  TYPES_FILE,
+} from "../../scripts/generate/client-types.ts";
 
 const MOB = 10n ** 12n;
 const payee = AccountKey.random().defaultSubaddress;
@@ -54,6 +59,9 @@ test("the client's types match the service's schemas", async () => {
   const [rpc, http] = [await shop.call("/wallet/v2/openrpc.json"), await shop.call("/openapi.json")];
   expect(readFileSync(TYPES_FILE, "utf8"), "the types are out of date; run: npm run generate").toBe(
     await generateTypes(rpc.body, http.body),
+  );
+  expect(readFileSync(FIELDS_FILE, "utf8"), "the fields are out of date; run: npm run generate").toBe(
+    generateFields(rpc.body, http.body),
   );
 });
 
@@ -224,23 +232,23 @@ test("the deposit list selects an account and a token, across pages without a ma
 test("a restricting option from a JavaScript caller is never dropped", async () => {
   const { accounts, addresses, deposits, invoices, withdrawals } = connect();
   const cases = [
-    [deposits.list, { accountId: "a" }, "filter by account_id"],
+    [deposits.list, { accountId: "a" }, "field `accountId`"],
     [deposits.list, { account_id: undefined }, "expected account_id"],
     [deposits.list, { token_id: "MOB" }, "expected token_id"],
-    [deposits.list, { cursor: "a" }, "did you mean after?"],
-    [deposits.list, { limit: 1 }, "option limit"],
-    [withdrawals.events, "a cursor", "expected an object"],
-    [withdrawals.events, { account_id: "a" }, "parameter account_id"],
-    [invoices.events, { token_id: 0 }, "parameter token_id"],
-    [invoices.list, { limit: 1 }, "option limit"],
-    [addresses.list, { offset: 1 }, "option offset"],
-    [withdrawals.list, { limit: 1 }, "option limit"],
-    [accounts.list, { name: "a" }, "option name"],
+    [deposits.list, { cursor: "a" }, "field `cursor`"],
+    [deposits.list, { limit: 1 }, "field `limit`"],
+    [withdrawals.events, "a cursor", "to be an object"],
+    [withdrawals.events, { account_id: "a" }, "field `account_id`"],
+    [invoices.events, { token_id: 0 }, "field `token_id`"],
+    [invoices.list, { limit: 1 }, "field `limit`"],
+    [addresses.list, { offset: 1 }, "field `offset`"],
+    [withdrawals.list, { limit: 1 }, "field `limit`"],
+    [accounts.list, { name: "a" }, "field `name`"],
   ] as const;
   for (const [list, argument, message] of cases)
     await expect(Array.fromAsync(Reflect.apply(list, undefined, [argument]))).rejects.toThrow(message);
   const options = { signal: undefined, dryRun: true };
-  await expect(withdrawals.create(order("1 MOB"), options)).rejects.toThrow("option dryRun");
+  await expect(withdrawals.create(order("1 MOB"), options)).rejects.toThrow("field `dryRun`");
 });
 
 test("both verifiers accept any form of headers, and reject altered, old and unsigned messages", async () => {

@@ -187,7 +187,6 @@ test("a malformed field other than the payee's address leaves the withdrawal ope
   const [{ settle }, request] = [connect().withdrawals, order()];
   const faults: object[] = [
     { amount: { value: "1" } },
-    { comment: {} },
     { payment_request_id: "order-7" },
     { spend_subaddress: "" },
   ];
@@ -215,6 +214,18 @@ test("an amount that a bug produced leaves the key usable, unless a cancellation
   await expect(settle(order("1.5"), CANCEL)).rejects.toThrow(TypeError);
 });
 
+test("a recipient that a bug produced leaves the key usable, unless a cancellation is requested", async () => {
+  const [{ settle }, request] = [connect().withdrawals, order()];
+  const fault = { recipient_public_address: String(undefined) };
+  await expect(settle({ ...request, ...fault }, POLL)).rejects.toThrow(TypeError);
+  expect(await settle(request, POLL)).toMatchObject({ status: "paid" });
+  const faults: object[] = [fault, { recipient_public_address: undefined }];
+  for (const one of faults) {
+    expect(await settle({ ...request, ...one }, CANCEL)).toMatchObject({ status: "conflict" });
+    expect(await settle({ ...order(), ...one }, CANCEL)).toMatchObject({ status: "cancelled" });
+  }
+});
+
 test("a programming error neither pays nor cancels", async () => {
   const { settle } = connect({ fetch: () => expect.unreachable(), maxRetries: 0 }).withdrawals;
   const faults: object[] = [
@@ -223,6 +234,8 @@ test("a programming error neither pays nor cancels", async () => {
     { amount: undefined },
     { amount: "1.5" },
     { recipient_public_address: null },
+    { recipient_public_address: "undefined" },
+    { comment: {} },
     { tombstone_block: 9 },
     { cancel: true },
   ];

@@ -1,4 +1,4 @@
-/** Passes whole requests, responses and database rows to the typed client. */
+/** Passes whole requests and responses to the typed client. */
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { createIdempotencyKey, createServiceClient, type ServiceClient } from "@mobilecoin-ts/client/service";
 import { equalBytes } from "@mobilecoin-ts/crypto";
@@ -15,34 +15,6 @@ async function readFirst<T>(items: AsyncIterable<T>): Promise<T> {
   throw new Error("the list is empty");
 }
 
-/** Adds a field to every log and event in a response, as a later service may. */
-async function fetchWithNewFields(url: URL, init: RequestInit): Promise<Response> {
-  const response = await fetch(url, init);
-  return new Response((await response.text()).replace(/"(output_txos|payees)":/g, '"payee_count":"1",$&'), {
-    status: response.status,
-    headers: { "content-type": response.headers.get("content-type") ?? "" },
-  });
-}
-
-/** The columns of an exchange's own table that cannot restrict a cancellation or a lookup. */
-const COLUMNS = Object.fromEntries(
-  `currency fee asset token network_fee withdrawal_fee to value account account_no expires_at retry_after max_attempts
-  block balance_after min_confirmations from_address`
-    .split(/\s+/)
-    .map((name) => [name, "7"]),
-);
-
-const RESTRICTIONS = [
-  { dryRun: true },
-  { dry_rnu: true },
-  { simulate: true },
-  { submit: false },
-  { maxFeeValue: "1" },
-  { fee_cap: "1" },
-  { is_final: true },
-  { options: { dry_run: true } },
-];
-
 describe("the typed client", () => {
   let shop: TestShop;
   let service: ServiceClient;
@@ -55,7 +27,7 @@ describe("the typed client", () => {
     shop.ledger.fund(payee, Array<bigint>(40).fill(1n));
     shop.ledger.fund(SHOP.defaultSubaddress, [5n * MOB, 5n * MOB]);
     await synced(shop.engine, shop.ledger);
-    service = createServiceClient({ url: shop.served.url, apiKey: API_KEY, fetch: fetchWithNewFields });
+    service = createServiceClient({ url: shop.served.url, apiKey: API_KEY });
   });
   afterEach(() => shop?.[Symbol.asyncDispose]());
 
@@ -73,97 +45,83 @@ describe("the typed client", () => {
     return (await find()) ?? expect.unreachable();
   }
 
-  test("pays a stored row once, and finds it by its request, log or event", async () => {
+  test("pays a stored request once, and finds it by its request, log or event", async () => {
     const { withdrawals } = service;
     const request = createRequest();
-    const row = { ...request, id: 7, status: "new", direction: "out", customer_id: "c-1" };
-    const log = await withdrawals.create(row);
-    const event = await waitForEvent(row.idempotency_key);
+    const log = await withdrawals.create(request);
+    const event = await waitForEvent(request.idempotency_key);
     const paid = { id: log.id, outcome: "paid" };
-    for (const whole of [row, log, event, { ...row, ...log }]) {
+    for (const whole of [request, log, event, { ...request, ...log }]) {
       expect(await withdrawals.get(whole)).toMatchObject(paid);
-      expect(await withdrawals.create({ ...row, ...whole, amount: row.amount })).toMatchObject(paid);
+      expect(await withdrawals.create({ ...request, ...whole, amount: request.amount })).toMatchObject(paid);
     }
     for (const whole of [request, await withdrawals.get(log), event])
       expect(await Array.fromAsync(withdrawals.list(whole))).toMatchObject([paid]);
     expect(await withdrawals.cancel(event)).toMatchObject({ outcome: "paid" });
   });
 
-  test.for(["request", "log", "row", "key"] as const)(
-    "cancels a pending withdrawal by its %s",
-    async (kind) => {
-      const { withdrawals } = service;
-      const { public_address_b58 } = await service.addresses.assign({
-        account_id: shop.accountId,
-        subaddress_index: 3,
-      });
-      const request = { ...createRequest(), fee_token_id: "0", payment_request_id: "7" };
-      const { account_id, idempotency_key } = request;
-      shop.ledger.fate = "forgotten";
-      const log = await withdrawals.create(request);
-      const whole = {
-        request: { ...request, spend_subaddress: public_address_b58 },
-        log,
-        row: { ...request, status: log.status, fee_amount: log.fee_amount, customer_id: "c-1" },
-        key: { account_id, idempotency_key, reason: "fraud" },
-      }[kind];
-      const paying = txHash(shop.ledger.proposed[0] ?? expect.unreachable());
-      const findCancellation = () => shop.ledger.proposed.find((tx) => !equalBytes(txHash(tx), paying));
-      for (const option of [{ dryRun: true }, { max_fee: "1" }, { is_final: true }, { simulate: true }])
-        await expect(withdrawals.cancel({ ...whole, ...option })).rejects.toMatchObject({
-          code: "InvalidParams",
-        });
-      await withdrawals.cancel({ ...whole, dry_run: true });
-      expect(await withdrawals.get(log)).toMatchObject({ is_cancel_requested: false });
-
-      // The network resumes once the payment is stopped, so that only the cancellation can land.
-      const resume = async () => {
-        await expect
-          .poll(() => withdrawals.get(log), { timeout: 20_000 })
-          .toMatchObject({ is_cancel_requested: true });
-        await expect.poll(findCancellation, { timeout: 20_000 }).toBeDefined();
-        shop.ledger.fate = "appended";
-        await shop.ledger.propose(findCancellation() ?? expect.unreachable());
-      };
-      await Promise.all([withdrawals.cancel(whole), resume()]);
-      await expect
-        .poll(() => withdrawals.cancel(whole), { timeout: 20_000 })
-        .toMatchObject({ outcome: "unpaid" });
-    },
-  );
-
-  test("cancels and finds a withdrawal by a database row, but rejects a restriction in it", async () => {
+  test.for(["request", "log", "key"] as const)("cancels a pending withdrawal by its %s", async (kind) => {
     const { withdrawals } = service;
-    const request = createRequest();
-    const { account_id, idempotency_key, amount, recipient_public_address: address } = request;
+    const { public_address_b58 } = await service.addresses.assign({
+      account_id: shop.accountId,
+      subaddress_index: 3,
+    });
+    const request = { ...createRequest(), fee_token_id: "0", payment_request_id: "7" };
+    const { account_id, idempotency_key } = request;
+    shop.ledger.fate = "forgotten";
     const log = await withdrawals.create(request);
-    const event = await waitForEvent(idempotency_key);
-    for (const row of [
-      { ...request, ...COLUMNS },
-      { account_id, idempotency_key, amount, address },
-      { ...log, spend_subaddress: address, fee_token_id: "0" },
-      { ...request, transaction_log_id: log.id },
-      event,
-    ]) {
-      expect(await withdrawals.cancel(row)).toMatchObject({ transaction_log: { id: log.id } });
-      expect(await withdrawals.get(row)).toMatchObject({ id: log.id });
-      for (const option of RESTRICTIONS)
-        await expect(withdrawals.cancel({ ...row, ...option })).rejects.toMatchObject({
-          code: "InvalidParams",
-        });
-    }
-    await expect(
-      withdrawals.cancel({ ...createRequest(), transaction_log_id: log.id }),
-    ).rejects.toMatchObject({ code: "InvalidParams" });
+    const whole = {
+      request: { ...request, spend_subaddress: public_address_b58 },
+      log,
+      key: { account_id, idempotency_key },
+    }[kind];
+    const paying = txHash(shop.ledger.proposed[0] ?? expect.unreachable());
+    const findCancellation = () => shop.ledger.proposed.find((tx) => !equalBytes(txHash(tx), paying));
+    await withdrawals.cancel({ ...whole, dry_run: true });
+    expect(await withdrawals.get(log)).toMatchObject({ is_cancel_requested: false });
+
+    // The network resumes once the payment is stopped, so that only the cancellation can land.
+    const resume = async () => {
+      await expect
+        .poll(() => withdrawals.get(log), { timeout: 20_000 })
+        .toMatchObject({ is_cancel_requested: true });
+      await expect.poll(findCancellation, { timeout: 20_000 }).toBeDefined();
+      shop.ledger.fate = "appended";
+      await shop.ledger.propose(findCancellation() ?? expect.unreachable());
+    };
+    await Promise.all([withdrawals.cancel(whole), resume()]);
+    await expect
+      .poll(() => withdrawals.cancel(whole), { timeout: 20_000 })
+      .toMatchObject({ outcome: "unpaid" });
   });
 
-  test("pays a row with bookkeeping columns, but not one that could restrict the payment", async () => {
-    const request = createRequest();
+  test("a cancellation with an unknown field stores its stop, sends nothing and throws", async () => {
+    const { withdrawals } = service;
+    shop.ledger.fate = "forgotten";
+    const [first, second] = [
+      await withdrawals.create(createRequest()),
+      await withdrawals.create(createRequest()),
+    ];
+    const row = { ...first, reason: "fraud" };
+    await expect(withdrawals.cancel(row)).rejects.toMatchObject({ name: "TypeError", outcome: "unknown" });
+    const options = { signal: undefined, final: true };
+    await expect(
+      withdrawals.cancel({ account_id: shop.accountId, transaction_log_id: second.id }, options),
+    ).rejects.toThrow(/^no cancellation was sent: unknown field `final`[^.]*$/);
+    const stopped = { status: "pending", is_cancel_requested: true };
+    expect(await Array.fromAsync(withdrawals.list())).toMatchObject([stopped, stopped]);
+  });
+
+  test("plain JSON-RPC pays a row with bookkeeping columns, but not one that could restrict the payment", async () => {
+    const request = { ...createRequest(), amount: { value: "1", token_id: "0" } };
+    const call = async (method: string, columns: object) =>
+      (await shop.call("/wallet/v2", { id: 1, method, params: { ...request, ...columns } })).body;
     for (const name of ["currency", "token_id", "fee_amount", "account", "to", "expires_at", "send_after"])
-      await expect(service.withdrawals.create({ ...request, [name]: "7" })).rejects.toMatchObject({
-        code: "InvalidParams",
+      expect(await call("build_and_submit_transaction", { [name]: "7" })).toMatchObject({
+        error: { data: { code: "InvalidParams" } },
       });
     const columns = {
+      status: "new",
       retry_after: 1,
       max_attempts: 3,
       block: 9,
@@ -171,30 +129,8 @@ describe("the typed client", () => {
       account_no: 7,
       to: request.recipient_public_address,
     };
-    expect(await service.withdrawals.create({ ...request, ...columns })).toHaveProperty("id");
-  });
-
-  test("settles a database row", async () => {
-    const { settle } = service.withdrawals;
-    const row = { ...createRequest(), id: 3, status: "open" };
-    for (const option of [...RESTRICTIONS, { dry_run: true }, { cancel: true }])
-      await expect(settle({ ...row, ...option }, { cancel: true })).rejects.toThrow(TypeError);
-    expect(await settle({ ...row, ...COLUMNS }, { cancel: true, pollInterval: 20 })).toMatchObject({
-      status: "cancelled",
-    });
-    const other = { ...row, ...createRequest() };
-    expect(await settle(other, { pollInterval: 20 })).toMatchObject({ status: "paid" });
-  });
-
-  test("continues to settle after a rejected cancellation", async () => {
-    const request = createRequest();
-    const settling = service.withdrawals.settle(request, { pollInterval: 20 });
-    await Promise.all(
-      RESTRICTIONS.map((option) =>
-        expect(service.withdrawals.cancel({ ...request, ...option })).rejects.toThrow(),
-      ),
-    );
-    expect(await settling).toMatchObject({ status: "paid" });
+    expect(await call("build_and_submit_transaction", columns)).toHaveProperty("result");
+    expect(await call("get_transaction_log", { ...columns, currency: "7" })).toHaveProperty("result");
   });
 
   test("plain JSON-RPC reads accept whole objects, but no unsupported filter", async () => {
@@ -236,6 +172,7 @@ describe("the typed client", () => {
     expect(await addresses.assign({ ...deposit, metadata: address.metadata })).toEqual(address);
 
     const invoice = await invoices.create(shop.terms("order-7"));
+    expect(await invoices.create(invoice)).toMatchObject({ id: invoice.id });
     expect(await readFirst(invoices.list({ state: "open" }))).toEqual(await invoices.get(invoice.id));
     for (const whole of [address, deposit, invoice])
       expect(await Array.fromAsync(addresses.list(whole))).toContainEqual(address);
@@ -248,7 +185,7 @@ describe("the typed client", () => {
   test("manages accounts and webhooks, and reads statements", async () => {
     const { accounts, statements, webhooks } = service;
     const account = await accounts.create({ name: "second" });
-    const row = { ...account, mnemonic: generateMnemonic(), status: "active" };
+    const row = { ...account, mnemonic: generateMnemonic() };
     expect(await accounts.import(row)).toMatchObject({ name: "second" });
     expect(await Array.fromAsync(accounts.list())).toHaveLength(3);
     expect(await accounts.get(account.id)).toMatchObject({ account: { id: account.id } });
@@ -270,7 +207,7 @@ describe("the typed client", () => {
 
   test("sweeps, and identifies the sweep by its request, but cannot sweep with a payment's request", async () => {
     const { withdrawals } = service;
-    await expect(withdrawals.sweep(createRequest())).rejects.toMatchObject({ code: "InvalidParams" });
+    await expect(withdrawals.sweep(createRequest())).rejects.toThrow("unknown field `amount`");
     const request = { ...createSweep(), token_id: 0, reserve_value: MOB, max_fee_value: MOB };
     const { id } = await withdrawals.sweep(request);
     await waitForEvent(request.idempotency_key);

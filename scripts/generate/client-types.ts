@@ -1,4 +1,4 @@
-/** Converts the wallet service's OpenRPC and OpenAPI documents to the types of its client. */
+/** Converts the wallet service's OpenRPC and OpenAPI documents to the types of its client, and the fields that it accepts. */
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { compile } from "json-schema-to-typescript";
@@ -6,6 +6,9 @@ import { z } from "zod";
 
 export const TYPES_FILE = fileURLToPath(
   new URL("../../packages/wallet/client/src/service/api-types.ts", import.meta.url),
+);
+export const FIELDS_FILE = fileURLToPath(
+  new URL("../../packages/wallet/client/src/service/api-fields.ts", import.meta.url),
 );
 const BIOME = fileURLToPath(import.meta.resolve("@biomejs/biome/bin/biome"));
 
@@ -27,6 +30,34 @@ const METHODS = [
   "version",
 ];
 
+/** The calls whose parameters the client takes from its caller. */
+const CHECKED_CALLS = [
+  "create_account",
+  "import_account",
+  "assign_address_for_account",
+  "get_addresses",
+  "build_and_submit_transaction",
+  "build_and_submit_sweep",
+  "cancel_transaction",
+  "get_transaction_log",
+  "get_transaction_logs",
+  "GET /statement",
+  "POST /invoices",
+  "GET /invoices",
+  "POST /webhooks",
+];
+
+/** The responses that a caller may pass back to the client. */
+const WHOLE_RESPONSES = [
+  "Account",
+  "Address",
+  "Deposit",
+  "Invoice",
+  "TransactionLog",
+  "Webhook",
+  "WithdrawalEvent",
+];
+
 const schema = z.record(z.string(), z.unknown());
 const parameters = z.array(z.object({ name: z.string(), required: z.boolean().optional(), schema }));
 const body = z
@@ -43,8 +74,8 @@ const openRpc = z.object({
   components: z.object({ schemas: schema }),
 });
 
-/** Returns the source of `TYPES_FILE`. */
-export async function generateTypes(rpcDocument: unknown, httpDocument: unknown): Promise<string> {
+/** Returns the schemas of all calls, and the named schemas to which they refer. */
+function readSchemas(rpcDocument: unknown, httpDocument: unknown) {
   const { methods, components } = openRpc.parse(rpcDocument);
   const calls = methods
     .filter(({ name }) => METHODS.includes(name))
@@ -63,6 +94,12 @@ export async function generateTypes(rpcDocument: unknown, httpDocument: unknown)
     $defs[title] ??= rest;
     return isolateReference({ $ref: `#/$defs/${title}`, description });
   });
+  return { calls: [...calls, ...routes], named, $defs };
+}
+
+/** Returns the source of `TYPES_FILE`. */
+export async function generateTypes(rpcDocument: unknown, httpDocument: unknown): Promise<string> {
+  const { named, $defs } = readSchemas(rpcDocument, httpDocument);
   const root = {
     anyOf: Object.keys(named).map((name) => ({ $ref: `#/$defs/${name}` })),
     $defs: { ...$defs, ...named },
@@ -77,8 +114,55 @@ export async function generateTypes(rpcDocument: unknown, httpDocument: unknown)
       ignoreMinAndMaxItems: true,
     },
   );
-  return execFileSync(process.execPath, [BIOME, "format", `--stdin-file-path=${TYPES_FILE}`], {
-    input: types.replace(/^export type Api .*\n/m, ""),
+  return format(TYPES_FILE, types.replace(/^export type Api .*\n/m, ""));
+}
+
+/** The keywords that determine a parameter's type. */
+const node = z.object({
+  $ref: z.string().optional(),
+  allOf: z.array(schema).optional(),
+  anyOf: z.array(schema).optional(),
+  type: z.union([z.string(), z.array(z.string())]).optional(),
+  tsType: z.string().optional(),
+  properties: z.record(z.string(), schema).optional(),
+});
+
+/** Returns the source of `FIELDS_FILE`. */
+export function generateFields(rpcDocument: unknown, httpDocument: unknown): string {
+  const { calls, $defs } = readSchemas(rpcDocument, httpDocument);
+  const toType = (source: unknown): string | object => {
+    const { $ref, allOf, anyOf, type, tsType, properties } = node.parse(source);
+    if ($ref !== undefined) return toType($defs[$ref.replace(/.*\//, "")]);
+    // A union has one type, and then null.
+    const [inner] = allOf ?? anyOf ?? [];
+    if (inner !== undefined) return toType(inner);
+    if (properties !== undefined)
+      return Object.fromEntries(Object.entries(properties).map(([name, field]) => [name, toType(field)]));
+    return tsType === undefined ? z.string().parse([type].flat()[0]) : "integer";
+  };
+  const findParams = (call: string) =>
+    node.parse(calls.find(({ name }) => name === call)?.schema).properties?.params;
+  const parameters = CHECKED_CALLS.map((call) => [call, toType(findParams(call))]);
+  const responses = WHOLE_RESPONSES.map((name) => [
+    name,
+    Object.keys(node.parse($defs[name]).properties ?? {}),
+  ]);
+  return format(
+    FIELDS_FILE,
+    `${BANNER}
+
+/** The types of each call's parameters. */
+export const PARAMETERS = ${JSON.stringify(Object.fromEntries(parameters))} as const;
+
+/** The fields of the responses that a caller may pass back. */
+export const RESPONSE_FIELDS = ${JSON.stringify(Object.fromEntries(responses))} as const;
+`,
+  );
+}
+
+function format(file: string, input: string): string {
+  return execFileSync(process.execPath, [BIOME, "format", `--stdin-file-path=${file}`], {
+    input,
     encoding: "utf8",
   });
 }

@@ -19,7 +19,10 @@ export const GENERATORS: readonly Generator[] = [
   {
     name: "client-types",
     script: "scripts/generate/write-client-types.ts",
-    files: ["packages/wallet/client/src/service/api-types.ts"],
+    files: [
+      "packages/wallet/client/src/service/api-types.ts",
+      "packages/wallet/client/src/service/api-fields.ts",
+    ],
   },
   { name: "public-names", script: "scripts/record-public-names.ts", files: ["integration/public-names.txt"] },
   { name: "flags", script: "scripts/generate/write-flags-page.ts", files: ["docs/operators/flags.md"] },

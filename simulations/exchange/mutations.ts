@@ -40,7 +40,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     SETTLE,
     "return this.#cancel(this.#cancelReason);",
     `const found = await this.#calls.get(this.#request).catch((error) => error);
-    if (this.#options.cancel && found.code === "TransactionLogNotFound") return { status: "cancelled", reason: "" };
+    if (this.#cancelReason === REQUESTED && found.code === "TransactionLogNotFound") return { status: "cancelled", reason: "" };
     return this.#cancel(this.#cancelReason);`,
   ]),
   // Without timestamps, the doubt after a restore lasts for the network's longest transaction lifetime.

@@ -8,6 +8,7 @@ export { findFailureReason, type SdkFailureReason } from "./failures/failure-rea
 export { isUnsynced, listPossibleRepeats } from "./history/possible-repeats.ts";
 export { INTERNALS } from "./internals-key.ts";
 export { findPasswordProblem } from "./key-store/password-problem.ts";
+export { findFieldProblem, isObject, readField } from "./known-fields.ts";
 export { createDevnetCredentials, fetchDevnetCredentials } from "./network/devnet-credentials.ts";
 export { isDevnet } from "./network/is-devnet.ts";
 export { LOCAL_NETWORK } from "./network/local-network-url.ts";
@@ -19,22 +20,4 @@ export { isKeyError, readKeyRejection } from "./payments/model/key-errors.ts";
 export { readOutcome } from "./payments/model/outcome.ts";
 export { createIdempotencyKey } from "./payments/model/random-key.ts";
 export { RunningCalls } from "./payments/submit/running-calls.ts";
-export {
-  describesPayment,
-  findIntended,
-  isIdempotencyKeyName,
-  isPaymentColumn,
-  isRestriction,
-  isUnset,
-  LIST_FILTERS,
-  MISPLACED_PARAMETER,
-  normalize,
-  PARAMETER_GROUP,
-  PAYMENT_MARKERS,
-  PAYMENT_OPTIONS,
-  PROGRESS_COLUMNS,
-  ROUTE_SELECTORS,
-  resemblesIdempotencyKey,
-  restrictsIdentifiedCall,
-} from "./service-restrictions.ts";
 export { findToken, findUnit, getDefaultUnit, type TokenSource } from "./tokens.ts";

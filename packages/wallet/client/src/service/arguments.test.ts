@@ -1,13 +1,123 @@
-import { expect, test } from "vitest";
+import { beforeEach, expect, test } from "vitest";
 import { createServiceClient } from "./create-client.ts";
 
-const service = createServiceClient({ url: "http://127.0.0.1:1" });
-
-test("follow names the argument that takes its options", async () => {
-  const query = { after: "", signal: new AbortController().signal };
-  const events = service.follow("deposits", query)[Symbol.asyncIterator]();
-  await expect(events.next()).rejects.toThrow("pass it in the third argument");
+const url = "http://wallet-service.invalid";
+let sent: unknown[];
+const service = createServiceClient({
+  url,
+  maxRetries: 0,
+  async fetch(_, { body }) {
+    sent.push(typeof body === "string" ? JSON.parse(body) : body);
+    return new Response(null, { status: 404 });
+  },
 });
+const { accounts, addresses, deposits, invoices, statements, webhooks, withdrawals } = service;
+
+beforeEach(() => {
+  sent = [];
+});
+
+const account = { account_id: "a" };
+const id = { ...account, idempotency_key: "k" };
+const sweep = { ...id, recipient_public_address: "b" };
+const payment = { ...sweep, amount: "1 MOB" };
+
+/** Calls a method as JavaScript would, and reads the first item of a list. */
+async function call(method: (...args: never[]) => unknown, ...args: unknown[]): Promise<unknown> {
+  const result: Promise<unknown> | AsyncGenerator = Reflect.apply(method, undefined, args);
+  return "next" in result ? result.next() : result;
+}
+
+/** Each method except `withdrawals.cancel`, with the arguments that precede its options. */
+const CALLS = [
+  [accounts.create, {}],
+  [accounts.import, { mnemonic: "m" }],
+  [accounts.get, "a"],
+  [accounts.list],
+  [addresses.assign, account],
+  [addresses.list, account],
+  [deposits.list, account],
+  [withdrawals.settle, payment],
+  [withdrawals.create, payment],
+  [withdrawals.sweep, sweep],
+  [withdrawals.get, id],
+  [withdrawals.list, account],
+  [withdrawals.events, {}],
+  [invoices.create, { ...id, amount: "1 MOB", expires_in: 9 }],
+  [invoices.get, "i"],
+  [invoices.cancel, "i"],
+  [invoices.recheck, "i"],
+  [invoices.list, {}],
+  [invoices.events, {}],
+  [service.follow, "invoices", {}],
+  [statements.get, account],
+  [statements.csv, account],
+  [webhooks.create, { url, topic: "deposits" }],
+] as const;
+
+test.for(CALLS.map((row) => ({ row })))(
+  "a method checks each argument before it sends anything (%#)",
+  async ({ row }) => {
+    const [method, ...leading] = row;
+    const valid: readonly unknown[] = [...leading, {}];
+    for (const [i, argument] of valid.entries()) {
+      const strays = typeof argument === "object" ? [{ ...argument, note: null }, "text"] : [{}];
+      for (const wrong of [...strays, 7, null, [], new AbortController().signal, Promise.resolve()])
+        await expect(call(method, ...valid.with(i, wrong))).rejects.toThrow(TypeError);
+    }
+    expect(sent).toEqual([]);
+
+    const unset = valid.map((argument) =>
+      typeof argument === "object" ? { ...argument, note: undefined } : argument,
+    );
+    await expect(call(method, ...unset)).rejects.toMatchObject({ code: "BadResponse" });
+  },
+);
+
+test.for([
+  [accounts.create, { fog_info: { report_url: "fog://a", reportId: "" } }, "`reportId` in fog_info"],
+  [withdrawals.create, { ...payment, amount: { value: 1n, tokenId: 0n, currency: "usd" } }, "`currency`"],
+  [withdrawals.create, { ...payment, amount: { value: 1n, tokenId: 0n, token_id: "1" } }, "`token_id`"],
+  [withdrawals.create, { ...payment, amount: { value: 2 ** 60, tokenId: 0n } }, "below 2^53"],
+  [withdrawals.create, { ...payment, amount: 5n }, "got bigint"],
+  [withdrawals.create, { ...payment, status: "new" }, "`status`"],
+  [withdrawals.create, { ...payment, input_txo_ids: "a" }, "expected input_txo_ids to be an array"],
+  [withdrawals.sweep, { ...sweep, dry_run: "false" }, "expected dry_run to be true or false"],
+  [invoices.list, { state: ["paid"] }, "expected state to be a string"],
+  [invoices.list, { expires_from: new Date(0) }, "expected expires_from to be a bigint"],
+  [invoices.list, { limit: 1 }, "`limit`"],
+] as const)("rejects a field with the outcome unknown (%#)", async ([method, params, message]) => {
+  const error = { name: "TypeError", outcome: "unknown", message: expect.stringContaining(message) };
+  await expect(call(method, params)).rejects.toMatchObject(error);
+  expect(sent).toEqual([]);
+});
+
+test("sends a parameter that the argument inherits", async () => {
+  await expect(withdrawals.sweep(Object.assign(Object.create({ dry_run: true }), sweep))).rejects.toThrow();
+  expect(sent).toMatchObject([{ params: { dry_run: true } }]);
+});
+
+test("a cancellation with an unknown field reports that its stop may not have been stored", async () => {
+  await expect(call(withdrawals.cancel, { ...id, note: "a", dry_run: true })).rejects.toThrow("`note`");
+  expect(sent).toEqual([]);
+  await expect(call(withdrawals.cancel, { ...id, note: "a", final: true })).rejects.toMatchObject({
+    name: "TypeError",
+    message: expect.stringContaining("may not have stopped"),
+    cause: { code: "BadResponse" },
+  });
+  expect(sent).toMatchObject([{ params: { ...id, final: true } }]);
+});
+
+test.for([
+  url,
+  new URL(url),
+  { url, api_key: "a" },
+  { url, timeoutMs: "5" },
+  { url, maxRetries: Number.NaN },
+  { url, fetch: {} },
+])("createServiceClient rejects invalid options (%#)", (options) =>
+  expect(() => Reflect.apply(createServiceClient, undefined, [options])).toThrow(TypeError),
+);
 
 test.for([new Headers({ a: "b" }), new Map([["a", "b"]]), { a: undefined }])(
   "rejects webhook headers that JSON would drop (%#)",

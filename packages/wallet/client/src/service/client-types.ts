@@ -316,9 +316,9 @@ export interface ServiceClient {
      * @throws `AccountNotFound` if the service has no account with this id.
      * @throws `LimitExceeded` if the payment would exceed the API key's daily limit.
      * @throws `PayeeNotAllowed` if the API key may not pay this address.
-     * @throws `TypeError` if the request is incomplete, if `amount` has no token, as in `"1"`, or if a field could
-     * restrict the payment. It is also thrown if a bug produced the amount, as in `"NaN MOB"` or `"1e-7 MOB"`, unless
-     * `cancel` is set.
+     * @throws `TypeError` if the request is incomplete, if `amount` has no token, as in `"1"`, or if a field is
+     * unknown. It is also thrown if a bug produced the amount or the recipient, as in `"NaN MOB"` or `"undefined"`, unless
+     * `cancel` is set. Nothing is sent, and the key can still pay.
      * @throws `Forbidden` if the API key lacks the scope.
      * @throws The signal's reason if `signal` aborts. The withdrawal can still be paid.
      * @example
@@ -367,7 +367,7 @@ export interface ServiceClient {
      * @throws `PayeeNotAllowed` if the API key may not pay this address.
      * @throws `SdkError` with the code `AmountFormat` or `AmountTooLarge` if `amount` is a string that `parseAmount`
      * rejects.
-     * @throws `TypeError` if `idempotency_key` is missing or blank.
+     * @throws `TypeError` if `idempotency_key` is missing or blank, or if a field is unknown.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
      * ```ts
@@ -489,6 +489,8 @@ export interface ServiceClient {
      * @throws `TransactionLogNotFound` if the service has no record of the key, and `final` is not set.
      * @throws `FeeTooHigh` if the network's fee exceeds `max_fee_value`.
      * @throws `InsufficientFunds` if the account cannot pay the cancellation's fee.
+     * @throws `TypeError` if a field is unknown or has the wrong type. The withdrawal is stopped unless `dry_run` is set,
+     * but no cancellation is sent.
      * @throws `Forbidden` if the API key lacks the scope.
      * @example
      * ```ts

@@ -1,4 +1,4 @@
-import { addPage, requirePlainHeaders, toAmountJson } from "./arguments.ts";
+import { readId, readParams, requirePlainHeaders, toAmountJson } from "./arguments.ts";
 import type { ServiceClient } from "./client-types.ts";
 import { followFeed, listFeed } from "./feeds.ts";
 import { pageByCursor, pageByOffset } from "./paging.ts";
@@ -6,16 +6,19 @@ import { RunningWithdrawals } from "./running-withdrawals.ts";
 import { type ServiceClientOptions, Transport } from "./transport.ts";
 import { bindWithdrawals } from "./withdrawals.ts";
 
+const ONCE = { isRepeatable: false };
+
 /**
  * Creates a client of the wallet service.
  *
  * It uses only `fetch`, and holds no connection, so it need not be closed. Run it on your server, because a page would
  * expose the API key. Each method states the scope that the key needs. Any of them throws `ServiceClientError` with the
  * code `Unauthorized` for a wrong key, `Unreachable` if no response arrives, or `BadResponse` if a proxy or a standby responds.
+ * They throw `TypeError` for an unknown field, or an argument of the wrong type.
  *
  * @param options The service's URL, the API key, and the limits of each request.
  * @returns The client. It sends no request until you call a method.
- * @throws `TypeError` if the URL or the API key is malformed.
+ * @throws `TypeError` if the URL or the API key is malformed, or if an option is unknown or has the wrong type.
  * @example
  * ```ts
  * import { createServiceClient } from "@mobilecoin-ts/client/service";
@@ -29,11 +32,16 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
   const api = new Transport(options);
   return {
     accounts: {
-      create: async (params = {}, call) =>
-        (await api.method("create_account", params, "account", { ...call, isRepeatable: false })).account,
-      import: async (params, call) =>
-        (await api.method("import_account", params, "account", { ...call, isRepeatable: false })).account,
-      get: (id, call) => api.method("get_account_status", { account_id: id }, "account", call),
+      async create(params = {}, call) {
+        const request = readParams("accounts.create", params);
+        return (await api.method("create_account", request, "account", call, ONCE)).account;
+      },
+      async import(params, call) {
+        const request = readParams("accounts.import", params);
+        return (await api.method("import_account", request, "account", call, ONCE)).account;
+      },
+      get: async (id, call) =>
+        api.method("get_account_status", { account_id: readId("account", id) }, "account", call),
       list: (call) =>
         pageByOffset(
           async (page) => (await api.method("get_accounts", page, "account_map", call)).account_map,
@@ -42,63 +50,75 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
     },
     addresses: {
       async assign(params, call) {
-        const isRepeatable = params.subaddress_index !== undefined && params.subaddress_index !== null;
-        return (await api.method("assign_address_for_account", params, "address", { ...call, isRepeatable }))
+        const request = readParams("addresses.assign", params);
+        const isRepeatable = request.subaddress_index !== undefined;
+        return (await api.method("assign_address_for_account", request, "address", call, { isRepeatable }))
           .address;
       },
-      list: (params = {}, call) =>
-        pageByOffset(
+      async *list(params = {}, call) {
+        const filter = readParams("addresses.list", params);
+        yield* pageByOffset(
           async (page) =>
-            (await api.method("get_addresses", addPage(params, page), "address_map", call)).address_map,
+            (await api.method("get_addresses", { ...filter, ...page }, "address_map", call)).address_map,
           call,
-        ),
+        );
+      },
     },
     deposits: { list: (query, call) => listFeed(api, "deposits", query, call) },
     withdrawals: bindWithdrawals(api, new RunningWithdrawals(options.apiKey)),
     invoices: bindInvoices(api),
     follow: (feed, query, call) => followFeed(api, feed, query, call),
     statements: {
-      get: (params, call) =>
-        api.route("GET /statement", { ...params, format: "json" }, "closing_balances", call),
-      csv: (params, call) => api.download("GET /statement", { ...params, format: "csv" }, call),
+      async get(params, call) {
+        const query = readParams("statements.get", params);
+        return api.route("GET /statement", { ...query, format: "json" }, "closing_balances", call);
+      },
+      async csv(params, call) {
+        const query = readParams("statements.csv", params);
+        return api.download("GET /statement", { ...query, format: "csv" }, call);
+      },
     },
     webhooks: {
       async create(params, call) {
-        requirePlainHeaders(params.headers);
-        return api.route("POST /webhooks", params, "secret", { ...call, isRepeatable: false });
+        const request = readParams("webhooks.create", params);
+        requirePlainHeaders(request.headers);
+        return api.route("POST /webhooks", request, "secret", call, ONCE);
       },
     },
   };
 }
 
 function bindInvoices(api: Transport): ServiceClient["invoices"] {
+  const callWithId =
+    (
+      route: "GET /invoices" | "POST /invoices/cancel" | "POST /invoices/recheck",
+    ): ServiceClient["invoices"]["get"] =>
+    async (id, call) =>
+      (await api.route(route, { id: readId("invoice", id) }, "invoice", call)).invoice;
   return {
     async create(params, call) {
-      const request = { ...params, amount: toAmountJson(params.amount) };
+      const request = { ...readParams("invoices.create", params), amount: toAmountJson(params.amount) };
       return (await api.route("POST /invoices", request, "invoice", call)).invoice;
     },
-    async get(id, call) {
-      // Without an id, the route would list all invoices.
-      if (typeof id !== "string")
-        throw new TypeError(`expected the invoice's id as a string, got ${typeof id}`);
-      return (await api.route("GET /invoices", { id }, "invoice", call)).invoice;
-    },
-    cancel: async (id, call) => (await api.route("POST /invoices/cancel", { id }, "invoice", call)).invoice,
-    recheck: async (id, call) => (await api.route("POST /invoices/recheck", { id }, "invoice", call)).invoice,
-    list: (params = {}, call) =>
-      pageByCursor(
+    get: callWithId("GET /invoices"),
+    cancel: callWithId("POST /invoices/cancel"),
+    recheck: callWithId("POST /invoices/recheck"),
+    async *list(params = {}, call) {
+      const filter = readParams("invoices.list", params);
+      yield* pageByCursor(
         {},
         async (page) => {
           const { invoices, cursor } = await api.route(
             "GET /invoices",
-            addPage(params, page),
+            { ...filter, ...page },
             "invoices",
             call,
           );
           return [invoices, cursor];
         },
         call,
-      ),
+      );
+    },
     events: (position, call) => listFeed(api, "invoices", position, call),
   };
 }

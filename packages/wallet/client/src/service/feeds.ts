@@ -1,28 +1,50 @@
-import { addPage, splitDepositQuery } from "./arguments.ts";
+import { readParams, splitDepositQuery } from "./arguments.ts";
+import { readArgument } from "./check-fields.ts";
 import type { DepositQuery, Feed, FeedEvents, FeedPosition } from "./client-types.ts";
 import { pageByCursor, type ReadPage } from "./paging.ts";
-import { isTransient, type PollOptions, waitToPoll } from "./polling.ts";
-import { rejectOptions } from "./reject-options.ts";
+import { isTransient, POLL_OPTIONS, type PollOptions, waitToPoll } from "./polling.ts";
 import type { RequestOptions, Transport } from "./transport.ts";
 
-type OpenFeed<Event> = (api: Transport, query: DepositQuery, call?: RequestOptions) => ReadPage<Event>;
+/** Checks a query, and returns the function that reads a page of the feed. */
+type OpenFeed<Event> = (
+  api: Transport,
+  query: DepositQuery,
+  defaults: FeedPosition,
+  call?: RequestOptions,
+) => ReadPage<Event>;
 
 const FEEDS: { readonly [Name in Feed]: OpenFeed<FeedEvents[Name]> } = {
-  deposits(api, query, call) {
+  deposits(api, query, defaults, call) {
     const [position, matches] = splitDepositQuery(query);
     return async (page) => {
-      const body = await api.route("GET /deposits", toParams(position, page), "deposits", call);
+      const body = await api.route("GET /deposits", toParams(position, defaults, page), "deposits", call);
       // The page's own cursor also advances past the deposits that do not match.
       return [body.deposits.filter(matches), body.cursor];
     };
   },
-  withdrawals: (api, position, call) => async (page) => {
-    const body = await api.route("GET /withdrawals", toParams(position, page), "withdrawals", call);
-    return [body.withdrawals, body.cursor];
+  withdrawals(api, query, defaults, call) {
+    const position = readParams("withdrawals.events", query);
+    return async (page) => {
+      const body = await api.route(
+        "GET /withdrawals",
+        toParams(position, defaults, page),
+        "withdrawals",
+        call,
+      );
+      return [body.withdrawals, body.cursor];
+    };
   },
-  invoices: (api, position, call) => async (page) => {
-    const body = await api.route("GET /invoices/events", toParams(position, page), "invoice_events", call);
-    return [body.invoice_events, body.cursor];
+  invoices(api, query, defaults, call) {
+    const position = readParams("invoices.events", query);
+    return async (page) => {
+      const body = await api.route(
+        "GET /invoices/events",
+        toParams(position, defaults, page),
+        "invoice_events",
+        call,
+      );
+      return [body.invoice_events, body.cursor];
+    };
   },
 };
 
@@ -33,7 +55,7 @@ export async function* listFeed<Name extends Feed>(
   query: DepositQuery = {},
   options?: RequestOptions,
 ): AsyncGenerator<FeedEvents[Name]> {
-  yield* pageByCursor(query, FEEDS[feed](api, query, options), options);
+  yield* pageByCursor(query, FEEDS[feed](api, query, { redeliver: false }, options), options);
 }
 
 /** Implements `ServiceClient.follow`. */
@@ -41,12 +63,12 @@ export async function* followFeed<Name extends Feed>(
   api: Transport,
   feed: Name,
   query: DepositQuery = {},
-  options: PollOptions = {},
+  pollOptions: PollOptions = {},
 ): AsyncGenerator<FeedEvents[Name]> {
   if (!Object.hasOwn(FEEDS, feed))
     throw new TypeError(`expected the feed to be one of ${Object.keys(FEEDS).join(", ")}, got ${feed}`);
-  rejectOptions(query, /^(signal|onRetry|pollInterval)$/, "pass it in the third argument");
-  const read = FEEDS[feed](api, addPage(query, { redeliver: query.redeliver ?? true }), options);
+  const options = readArgument(pollOptions, "the options of follow", POLL_OPTIONS);
+  const read = FEEDS[feed](api, query, { redeliver: true }, { signal: options.signal });
   const readWithRetries: typeof read = async (page) => {
     for (let round = 1; ; round++) {
       try {
@@ -61,8 +83,7 @@ export async function* followFeed<Name extends Feed>(
     after = yield* pageByCursor({ after }, readWithRetries, options);
 }
 
-/** Returns the query for a page of a feed. It includes unknown options, so that the service can reject restrictions. */
-function toParams(position: FeedPosition, page: Parameters<ReadPage<unknown>>[0]) {
-  const { after: _start, redeliver = false, ...others } = addPage(position, {});
-  return { ...others, ...page, redeliver: String(redeliver) };
+/** Returns the query for a page of a feed. */
+function toParams(position: FeedPosition, defaults: FeedPosition, page: Parameters<ReadPage<unknown>>[0]) {
+  return { ...page, redeliver: String(position.redeliver ?? defaults.redeliver) };
 }

@@ -1,6 +1,7 @@
 import { growingPause, pause, systemClock } from "@mobilecoin-ts/runtime";
+import type { Fields } from "./check-fields.ts";
 import { ServiceClientError } from "./error.ts";
-import type { RequestOptions } from "./transport.ts";
+import { REQUEST_OPTIONS, type RequestOptions } from "./transport.ts";
 
 export interface PollOptions extends RequestOptions {
   /** The time between requests, in milliseconds. By default, it starts at 1 second and doubles up to 30. */
@@ -8,6 +9,12 @@ export interface PollOptions extends RequestOptions {
   /** Receives each error after which the call keeps waiting, such as `Unreachable` or `ApprovalNeeded`. */
   readonly onRetry?: ((error: ServiceClientError) => void) | undefined;
 }
+
+export const POLL_OPTIONS = {
+  ...REQUEST_OPTIONS,
+  pollInterval: "number",
+  onRetry: "function",
+} satisfies Record<keyof PollOptions, Fields[string]>;
 
 /** The errors that pass with time, but are not `retryable`, because a request without an idempotency key could pay twice. */
 const TRANSIENT = [

@@ -4,15 +4,15 @@
  * `paid` comes only from a repeat of the whole request, which compares its terms, and `cancelled` only from `is_cancelled`.
  */
 import { CodedError } from "@mobilecoin-ts/runtime";
-import { isKeyError, isUnset, readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
-import { isAmountBug } from "./amount-bug.ts";
+import { isKeyError, readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
 import type { TransactionLog } from "./api-types.ts";
-import { requireKey, toAmountJson } from "./arguments.ts";
-import { findCancelRestriction } from "./cancel.ts";
+import { readId, readParams, requireAmountForm, requireKey, toAmountJson } from "./arguments.ts";
+import { isAmountBug, isRecipientBug } from "./caller-bugs.ts";
+import { createArgumentError, type Fields, readArgument } from "./check-fields.ts";
 import type { ServiceClient, Settlement, SettleOptions, WithdrawalRequest } from "./client-types.ts";
 import { ServiceClientError } from "./error.ts";
-import { isTransient, waitToPoll } from "./polling.ts";
-import { rejectOptions } from "./reject-options.ts";
+import { isTransient, POLL_OPTIONS, waitToPoll } from "./polling.ts";
+import type { RequestOptions } from "./transport.ts";
 
 type Calls = Pick<ServiceClient["withdrawals"], "create" | "get" | "cancel">;
 
@@ -28,19 +28,23 @@ const BLOCKED = [
   "WouldNeedDefragmentation",
 ];
 
-/** The options of `withdrawals.cancel` that `settle` cannot apply. */
-const CANCEL_OPTIONS = ["dry_run", "final", "max_fee_value"];
+const SETTLE_OPTIONS = { ...POLL_OPTIONS, cancel: "boolean" } satisfies Record<
+  keyof SettleOptions,
+  Fields[string]
+>;
 
 const REQUESTED = "a cancellation was requested";
 
-/** Implements `withdrawals.settle`. `stopped` aborts if this process cancels the withdrawal with another call. */
+/**
+ * Implements `withdrawals.settle` for the result of `readSettlement`. `stopped` aborts if this process cancels the withdrawal
+ * with another call.
+ */
 export async function settle(
   calls: Calls,
   request: WithdrawalRequest,
   options: SettleOptions,
   stopped: AbortSignal,
 ): Promise<Settlement> {
-  requireSettleable(request, options);
   const withdrawal = new Withdrawal(calls, request, options, stopped);
   for (let round = 1; ; round++) {
     let obstacle: ServiceClientError | undefined;
@@ -59,14 +63,14 @@ export async function settle(
 class Withdrawal {
   readonly #calls: Calls;
   readonly #request: WithdrawalRequest;
-  readonly #options: SettleOptions;
+  readonly #options: RequestOptions;
   readonly #stopped: AbortSignal;
   #cancelReason: string | undefined;
 
   constructor(calls: Calls, request: WithdrawalRequest, options: SettleOptions, stopped: AbortSignal) {
     this.#calls = calls;
-    this.#request = { ...request };
-    this.#options = options;
+    this.#request = request;
+    this.#options = { signal: options.signal };
     this.#stopped = stopped;
     this.#cancelReason = options.cancel ? REQUESTED : undefined;
   }
@@ -114,7 +118,8 @@ class Withdrawal {
     const { is_cancelled, outcome } = await this.#takeLock(findToken(this.#request));
     if (is_cancelled) return { status: "cancelled", reason };
     if (outcome !== "paid") return undefined;
-    if (isAmountBug(this.#request.amount)) return PAID_OTHER_TERMS;
+    const { amount, recipient_public_address } = this.#request;
+    if (isAmountBug(amount) || isRecipientBug(recipient_public_address)) return PAID_OTHER_TERMS;
     try {
       return await this.#pay();
     } catch (error) {
@@ -152,35 +157,21 @@ const PAID_OTHER_TERMS: Settlement = {
   reason: "the idempotency key has paid another recipient or amount: check the account's statement",
 };
 
-/** Rejects a programming error, which must not cancel the withdrawal. @throws TypeError */
-function requireSettleable(request: WithdrawalRequest, options: SettleOptions): void {
-  requireKey(request);
-  for (const name of ["account_id", "recipient_public_address"] as const)
-    if (typeof request[name] !== "string")
-      throw new TypeError(`expected ${name} to be a string: pass the withdrawal's whole stored request`);
-  requireAmount(request.amount, options);
-  rejectOptions(request, /^(cancel|signal|onRetry|pollInterval)$/, "pass it in the second argument");
-  if (!options.cancel)
-    rejectOptions(
-      request,
-      /^(addresses_and_amounts|fee_value|fee_token_id|input_txo_ids|max_spendable_value|tombstone_block|block_version)$/,
-      "remove it from the request, because settle chooses the fee, inputs and expiry of each attempt",
-    );
-  // The service checks the other names of a payment, but does not receive them with a cancellation.
-  const restriction =
-    findCancelRestriction(request) ??
-    Object.entries(request).find(
-      ([name, value]) => CANCEL_OPTIONS.includes(name) && !isUnset(name, value),
-    )?.[0];
-  if (restriction !== undefined)
-    throw new TypeError(`this call does not support the option ${restriction}: remove it from the request`);
-  rejectOptions(
-    options,
-    /^(?!cancel$).*(cancel|final|fee)/i,
-    "its options are cancel, signal, onRetry and pollInterval",
+/** Checks the arguments of `settle`, because a programming error must not cancel the withdrawal. @throws TypeError */
+export function readSettlement(params: WithdrawalRequest, settleOptions: SettleOptions) {
+  const options = readArgument(settleOptions, "the options of withdrawals.settle", SETTLE_OPTIONS);
+  const request = readParams(
+    options.cancel ? "withdrawals.settle with cancel" : "withdrawals.settle",
+    params,
   );
-  if (typeof (options.cancel ?? false) !== "boolean")
-    throw new TypeError(`expected cancel to be true or false, got a ${typeof options.cancel}`);
+  requireKey(request);
+  readId("account", request.account_id);
+  requireAmount(request.amount, options);
+  if (!options.cancel && isRecipientBug(request.recipient_public_address))
+    throw createArgumentError(
+      'expected recipient_public_address to be an address, got a missing value or text such as "undefined": correct it, and call settle again with the same key, or pass { cancel: true }',
+    );
+  return { request, options };
 }
 
 /** Rejects an integer amount that no payment can have. The service's error for it looks like a programming error. */
@@ -192,9 +183,11 @@ function requireValueInRange({ amount }: WithdrawalRequest): void {
 
 /** Rejects an amount without a token, and one that a bug produced unless the withdrawal is being cancelled. */
 function requireAmount(amount: unknown, { cancel }: SettleOptions): void {
-  if (isAmountBug(amount) ? cancel : namesToken(amount)) return;
+  if (isAmountBug(amount)) {
+    if (cancel) return;
+  } else if (namesToken(amount)) return requireAmountForm(amount);
   const found = typeof amount === "string" ? `, got ${JSON.stringify(amount.slice(0, 50))}` : "";
-  throw new TypeError(
+  throw createArgumentError(
     `expected amount to be a string such as "12.5 MOB", or an integer value with its token${found}: correct it, and call settle again with the same key`,
   );
 }

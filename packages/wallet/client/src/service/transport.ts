@@ -1,9 +1,8 @@
 import { fibonacciDelays, retry, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
-import { MISPLACED_PARAMETER } from "@mobilecoin-ts/sdk/internal/values";
 import type { Methods, Routes } from "./api-types.ts";
+import { type Fields, readArgument } from "./check-fields.ts";
 import { ServiceClientError } from "./error.ts";
-import { rejectOptions } from "./reject-options.ts";
 import { isMessage, parseObject, readError } from "./responses.ts";
 
 /** The settings of `createServiceClient`. */
@@ -26,9 +25,21 @@ export interface RequestOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-interface CallOptions extends RequestOptions {
+export const REQUEST_OPTIONS = { signal: "signal" } satisfies Record<keyof RequestOptions, Fields[string]>;
+
+const CLIENT_OPTIONS = {
+  url: "any",
+  apiKey: "string",
+  timeoutMs: "number",
+  maxRetries: "number",
+  fetch: "function",
+} satisfies Record<keyof ServiceClientOptions, Fields[string]>;
+
+interface Retries {
   /** Whether sending the request twice has the same effect as sending it once. Defaults to true. */
   readonly isRepeatable?: boolean;
+  /** Aborts the retries, but not the first attempt. */
+  readonly stopped?: AbortSignal;
 }
 
 const RETRY_DELAYS = fibonacciDelays(500, 10_000);
@@ -39,7 +50,8 @@ export class Transport {
   readonly #base: URL;
   readonly #headers: Record<string, string> = { "content-type": "application/json" };
 
-  constructor(options: ServiceClientOptions) {
+  constructor(given: ServiceClientOptions) {
+    const options = readArgument(given, "the options of createServiceClient", CLIENT_OPTIONS);
     const url = String(options.url).replace(/(\/wallet\/v2)?\/*$/, "/");
     // The errors of `fetch` would quote a password or an invalid key.
     if (!/^https?:\/\/[^/@]+\//i.test(url))
@@ -53,13 +65,13 @@ export class Transport {
     this.#options = options;
   }
 
-  /** Calls a JSON-RPC method, and returns its result, which must have `field`. `stopped` aborts only its retries. */
+  /** Calls a JSON-RPC method, and returns its result, which must have `field`. */
   method<Name extends keyof Methods>(
     method: Name,
     params: Methods[Name]["params"],
     field: keyof Methods[Name]["result"] & string,
-    options: CallOptions = {},
-    stopped?: AbortSignal,
+    options?: RequestOptions,
+    retries?: Retries,
   ): Promise<Methods[Name]["result"]> {
     return this.#send(
       "POST /wallet/v2",
@@ -70,7 +82,7 @@ export class Transport {
         if (isMessage<Methods[Name]["result"]>(body.result, field)) return body.result;
         throw readError(response, body);
       },
-      stopped,
+      retries,
     );
   }
 
@@ -79,14 +91,21 @@ export class Transport {
     route: Name,
     params: Routes[Name]["params"],
     field: Field,
-    options: CallOptions = {},
+    options?: RequestOptions,
+    retries?: Retries,
   ): Promise<Extract<Routes[Name]["result"], Record<Field, unknown>>> {
-    return this.#send(route, params, options, async (response) => {
-      const body = parseObject(await response.text());
-      if (response.ok && isMessage<Extract<Routes[Name]["result"], Record<Field, unknown>>>(body, field))
-        return body;
-      throw readError(response, body);
-    });
+    return this.#send(
+      route,
+      params,
+      options,
+      async (response) => {
+        const body = parseObject(await response.text());
+        if (response.ok && isMessage<Extract<Routes[Name]["result"], Record<Field, unknown>>>(body, field))
+          return body;
+        throw readError(response, body);
+      },
+      retries,
+    );
   }
 
   /** Calls a route that returns CSV. The time limit ends when the download starts. */
@@ -105,14 +124,11 @@ export class Transport {
   async #send<T>(
     route: string,
     params: object,
-    options: CallOptions,
+    options: RequestOptions = {},
     read: (response: Response) => Promise<T>,
-    stopped?: AbortSignal,
+    { isRepeatable = true, stopped }: Retries = {},
   ): Promise<T> {
-    // Other members are harmless, so that a caller can pass any context that has a signal.
-    rejectOptions(options, MISPLACED_PARAMETER, "the request options take no parameters");
-    rejectOptions(options, /^(timeout|maxRetries)/i, "pass a signal, or configure it in createServiceClient");
-    const { signal, isRepeatable = true } = options;
+    const { signal } = readArgument(options, "the request options", REQUEST_OPTIONS);
     const { timeoutMs = 60_000, maxRetries = 3, fetch = defaultFetch } = this.#options;
     const [url, init] = this.#encode(route, params);
     let hasLostRequest = false;

@@ -1,56 +1,74 @@
-import { isUnset, MISPLACED_PARAMETER } from "@mobilecoin-ts/sdk/internal/values";
-import type { TransactionLog } from "./api-types.ts";
-import { addPage, requireKey, toAmountJson } from "./arguments.ts";
-import { findCancelRestriction } from "./cancel.ts";
+import { readField } from "@mobilecoin-ts/sdk/internal/values";
+import type { Methods, TransactionLog } from "./api-types.ts";
+import { readParams, requireKey, toAmountJson } from "./arguments.ts";
+import { createArgumentError, readArgument } from "./check-fields.ts";
 import type { ServiceClient, SweepDryRun, SweepParams } from "./client-types.ts";
+import { ServiceClientError } from "./error.ts";
 import { listFeed } from "./feeds.ts";
 import { pageByOffset, yieldUntilAborted } from "./paging.ts";
 import type { RunningWithdrawals } from "./running-withdrawals.ts";
-import { settle } from "./settle.ts";
-import type { RequestOptions, Transport } from "./transport.ts";
+import { readSettlement, settle } from "./settle.ts";
+import { REQUEST_OPTIONS, type RequestOptions, type Transport } from "./transport.ts";
+
+const LOG = "transaction_log";
 
 /** Returns the client's methods for withdrawals. */
 export function bindWithdrawals(api: Transport, running: RunningWithdrawals): ServiceClient["withdrawals"] {
-  const LOG = "transaction_log";
   function sweep(params: SweepParams & { dry_run: true }, call?: RequestOptions): Promise<SweepDryRun>;
   function sweep(params: SweepParams, call?: RequestOptions): Promise<TransactionLog>;
   async function sweep(params: SweepParams & { dry_run?: boolean }, call?: RequestOptions): Promise<unknown> {
-    const result = await running.run(params, (stopped) =>
-      api.method("build_and_submit_sweep", params, params.dry_run ? "quote" : LOG, call, stopped),
+    const request = readParams("withdrawals.sweep", params);
+    const result = await running.run(request, (stopped) =>
+      api.method("build_and_submit_sweep", request, request.dry_run ? "quote" : LOG, call, { stopped }),
     );
-    return params.dry_run ? result : result[LOG];
+    return request.dry_run ? result : result[LOG];
   }
   const withdrawals: ServiceClient["withdrawals"] = {
-    settle: (request, options = {}) =>
-      running.run(request, (stopped) => settle(withdrawals, request, options, stopped)),
+    async settle(params, settleOptions = {}) {
+      const { request, options } = readSettlement(params, settleOptions);
+      return running.run(request, (stopped) => settle(withdrawals, request, options, stopped));
+    },
     async create(params, call) {
-      requireKey(params);
-      const request = { ...params, amount: toAmountJson(params.amount) };
-      const result = await running.run(params, (stopped) =>
-        api.method("build_and_submit_transaction", request, LOG, call, stopped),
+      const checked = readParams("withdrawals.create", params);
+      requireKey(checked);
+      const request = { ...checked, amount: toAmountJson(checked.amount) };
+      const result = await running.run(request, (stopped) =>
+        api.method("build_and_submit_transaction", request, LOG, call, { stopped }),
       );
       return result[LOG];
     },
     sweep,
-    get: async (params, call) => (await api.method("get_transaction_log", params, LOG, call))[LOG],
-    async cancel(params, call) {
-      const stop = (idempotency_key: string | undefined) => {
-        if (idempotency_key && isUnset("dry_run", params.dry_run))
-          running.stop({ account_id: params.account_id, idempotency_key });
+    get: async (params, call) =>
+      (await api.method("get_transaction_log", readParams("withdrawals.get", params), LOG, call))[LOG],
+    async cancel(params, call = {}) {
+      const stop = (key: unknown) => {
+        if (typeof key === "string" && !params.dry_run)
+          running.stop({ account_id: params.account_id, idempotency_key: key });
       };
-      const stopsFirst = params.idempotency_key && !willBeRejected(params, call);
-      if (stopsFirst) stop(params.idempotency_key);
-      const result = await api.method("cancel_transaction", params, "outcome", call);
+      const key = readField(params, "idempotency_key");
+      stop(key);
+
+      let request: typeof params;
+      try {
+        request = readParams("withdrawals.cancel", params);
+        readArgument(call, "the request options", REQUEST_OPTIONS);
+      } catch (error) {
+        if (!(error instanceof TypeError)) throw error;
+        throw await storeStop(api, params, call, error.message);
+      }
+
+      const result = await api.method("cancel_transaction", request, "outcome", call);
       // A request that names only a log reveals its key in the response.
-      if (!stopsFirst) stop(result[LOG]?.idempotency_key);
+      if (key === undefined) stop(result[LOG]?.idempotency_key);
       return result;
     },
     async *list(params = {}, call) {
+      const filter = readParams("withdrawals.list", params);
       const read = async (page = {}) =>
-        (await api.method("get_transaction_logs", addPage(params, page), "transaction_log_map", call))
+        (await api.method("get_transaction_logs", { ...filter, ...page }, "transaction_log_map", call))
           .transaction_log_map;
       // Logs leave the other statuses, which would shift the offsets past unread ones.
-      const onlyGrows = params.status === undefined || params.status === "succeeded";
+      const onlyGrows = filter.status === undefined || filter.status === "succeeded";
       yield* onlyGrows ? pageByOffset(read, call) : yieldUntilAborted(Object.values(await read()), call);
     },
     events: (position, call) => listFeed(api, "withdrawals", position, call),
@@ -58,10 +76,46 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
   return withdrawals;
 }
 
-/** Returns whether a cancellation has a misspelled or misplaced option, so that it must have no effect. */
-function willBeRejected(params: object, call: RequestOptions | undefined): boolean {
-  const isMisplaced = Object.entries(call ?? {}).some(
-    ([name, value]) => value !== undefined && MISPLACED_PARAMETER.test(name),
-  );
-  return isMisplaced || findCancelRestriction(params) !== undefined;
+/**
+ * Stores the stop of a cancellation that has an invalid argument, and returns the error for its caller. The withdrawal
+ * could otherwise still be paid. The service stops a payment and sends nothing if the request has an unknown parameter.
+ */
+async function storeStop(
+  api: Transport,
+  params: unknown,
+  call: unknown,
+  problem: string,
+): Promise<TypeError> {
+  const message = `no cancellation was sent: ${problem}`;
+  const [account_id, idempotency_key, transaction_log_id] = [
+    "account_id",
+    "idempotency_key",
+    "transaction_log_id",
+  ].map((name) => readField(params, name));
+  const payment =
+    typeof idempotency_key === "string"
+      ? { idempotency_key }
+      : typeof transaction_log_id === "string" && { transaction_log_id };
+  if (typeof account_id !== "string" || !payment || readField(params, "dry_run"))
+    return createArgumentError(message);
+
+  const request: Methods["cancel_transaction"]["params"] & { stop_only: true } = {
+    account_id,
+    ...payment,
+    final: readField(params, "final") === true,
+    stop_only: true,
+  };
+  const signal = readField(call, "signal");
+  try {
+    await api.method(
+      "cancel_transaction",
+      request,
+      "outcome",
+      signal instanceof AbortSignal ? { signal } : {},
+    );
+  } catch (cause) {
+    if (!(cause instanceof ServiceClientError && cause.code === "InvalidParams"))
+      return createArgumentError(`${message}. The service may not have stopped the withdrawal`, { cause });
+  }
+  return createArgumentError(message);
 }

@@ -5,8 +5,8 @@ import { errorLocation, HttpError, parseJsonDocument } from "@mobilecoin-ts/serv
 import type { Caller, Guard } from "../../guard/guard.ts";
 import type { WalletEngine } from "../../model/engine.ts";
 import { describeExcluded, isLedgerCall } from "../shared/ledger-only.ts";
-import { isIdempotencyKeyName } from "../shared/parameter-names.ts";
-import type { Members } from "../shared/request-check.ts";
+import { isIdempotencyKeyName } from "../shared/restricting-names.ts";
+import type { Members } from "../shared/unknown-fields.ts";
 import { formatJsonLine, isJsonText, type Json, type JsonText } from "../shared/values/json.ts";
 import { errorResponse, RpcError } from "./error.ts";
 import { WALLET_DISABLED } from "./full-service-errors.ts";

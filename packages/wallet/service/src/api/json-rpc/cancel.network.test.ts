@@ -76,6 +76,35 @@ test("a cancelled payment stays pending until the ledger has the cancellation, w
   expect(payer.balances().get(0n)).toMatchObject({ unspent: 10n * MOB - FEE, secreted: 0n });
 });
 
+test.each([
+  { reason: "fraud" },
+  { dryRun: true },
+  { max_fee: "1", final: true },
+  { amount },
+  { fee_token_id: "0" },
+])("a cancellation with %j stores its stop, sends nothing and fails", async (stray) => {
+  const { id } = (await v2.call("build_and_submit_transaction", order())).transaction_log;
+  const readLog = async () => (await v2.call("get_transaction_log", named())).transaction_log;
+  const rejection = { code: "InvalidParams", facts: { outcome: "unknown" } };
+  const dryRun = { ...named(), ...stray, dry_run: true };
+  expect((await v2.refusal("cancel_transaction", dryRun)).data).toMatchObject(rejection);
+  expect(await readLog()).toMatchObject({ is_cancel_requested: false });
+
+  expect((await v2.refusal("cancel_transaction", { ...named(), ...stray })).data).toMatchObject(rejection);
+  expect(await readLog()).toMatchObject({ is_cancel_requested: true });
+  expect((await v2.call("get_transaction_logs", {})).transaction_log_ids).toEqual([id]);
+
+  ledger.fate = "appended";
+  await v2.call("cancel_transaction", named());
+  await reaches(id, { is_cancelled: true });
+});
+
+test("a final cancellation with an unknown parameter stops a request that arrives later", async () => {
+  await v2.refusal("cancel_transaction", { ...named(), final: true, reason: "fraud" });
+  await v2.refusal("build_and_submit_transaction", order());
+  expect(ledger.proposed).toEqual([]);
+});
+
 test("a payment that lands before its cancellation succeeds", async () => {
   const { id } = (await v2.call("build_and_submit_transaction", order())).transaction_log;
   const { cancellation_log } = await v2.call("cancel_transaction", named());

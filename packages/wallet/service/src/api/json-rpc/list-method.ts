@@ -3,9 +3,9 @@
  * map is written first, and the ids are those that were written, so the two match even if the history changes meanwhile.
  */
 
-import { LIST_FILTERS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Scope } from "../../guard/api-key.ts";
 import type { Page } from "../../model/engine.ts";
+import { LIST_FILTERS } from "../shared/restricting-names.ts";
 import { formatJsonLine, type JsonText, jsonName } from "../shared/values/json.ts";
 import { listFields } from "../shared/values/json-schema.ts";
 import { described, listOf, mapOf, object, type Result, text } from "../shared/values/results.ts";

@@ -1,19 +1,15 @@
-import {
-  isPaymentColumn,
-  PROGRESS_COLUMNS,
-  restrictsIdentifiedCall,
-} from "@mobilecoin-ts/sdk/internal/values";
 import type { Logger } from "@mobilecoin-ts/service";
 import { z } from "zod";
 import type { Scope } from "../../guard/api-key.ts";
 import type { WalletEngine } from "../../model/engine.ts";
-import { isIdempotencyKeyName } from "../shared/parameter-names.ts";
 import {
-  createRequestCheck,
-  type Members,
-  membersOf,
-  type RestrictionTest,
-} from "../shared/request-check.ts";
+  isIdempotencyKeyName,
+  isPaymentColumn,
+  PROGRESS_COLUMNS,
+  restrictsLookup,
+} from "../shared/restricting-names.ts";
+import { createRestrictionCheck, type RestrictionTest } from "../shared/restriction-check.ts";
+import { createFieldCheck, type Members, membersOf } from "../shared/unknown-fields.ts";
 import { type Json, type JsonText, jsonName } from "../shared/values/json.ts";
 import type { Results, WrittenBy } from "../shared/values/results.ts";
 import * as results from "../shared/values/results.ts";
@@ -31,6 +27,9 @@ const keyedPayment = z.object({
   idempotencyKey: z.string(),
   dryRun: z.literal(false).optional(),
 });
+
+/** The members of a request's envelope, other than `id` and `params`. full-service's clients send `api_version`. */
+const ENVELOPE = ["jsonrpc", "method", "api_version"];
 
 export interface MethodContext {
   /** The engine, restricted to what the caller's API key allows. */
@@ -59,15 +58,17 @@ export interface Declaration<Fields extends Parameters> {
   readonly spends?: Spending | undefined;
   /** Whether keys with payout rules are forbidden, because limits cannot measure the funds that the method exposes. */
   readonly needsUnrestrictedKey?: boolean;
-  /** Whether every unknown parameter is rejected. Set it for a new method that sends funds. */
+  /** Whether every unknown parameter is rejected. Set it for each method that full-service does not have. */
   readonly isStrict?: boolean;
+  /** Does the part of a strict method that must precede the rejection of an unknown parameter, and then throws. */
+  readonly reject?: (context: MethodContext, params: ValuesOf<Fields>, problem: string) => Promise<never>;
   /** Whether calls have a `GuardedCall.pollId`. */
   readonly isPolled?: boolean;
   /** The camelCase names that look like restrictions, but that existing clients send and expect to be ignored. */
   readonly ignores?: readonly string[];
   /** The objects that a caller may send whole. Their fields are ignored, unless they are parameters of the method. */
   readonly accepts?: readonly WholeObject[];
-  /** Whether the method cancels or reads one identified item, so that most restrictions have no meaning for it. */
+  /** Whether the method reads one identified item, so that most restrictions have no meaning for it. */
   readonly isByIdentifier?: boolean;
   /** Returns the JSON names that a caller could mistake for filters of the list that the method returns. */
   readonly listFilters?: () => readonly string[];
@@ -144,8 +145,9 @@ export function defineMethod<Fields extends Parameters>(
   const columns = isAboutOneItem
     ? PROGRESS_COLUMNS.filter((column) => !names.some((own) => own.endsWith(column)))
     : [];
-  const findRejected = createRequestCheck(
-    { call: name, isStrict, ignored: [...ignores.map(jsonName), ...columns], listFilters },
+  const findUnknown = createFieldCheck(name, schema);
+  const findRestriction = createRestrictionCheck(
+    { call: name, ignored: [...ignores.map(jsonName), ...columns], listFilters },
     schema,
   );
 
@@ -168,9 +170,8 @@ export function defineMethod<Fields extends Parameters>(
 
   /** Returns the rule for a request's unknown names, if fewer names can restrict this method than others. */
   function selectTest(sent: ReadonlyMap<string, unknown>, isWhole: boolean): RestrictionTest | undefined {
-    if (isStrict) return undefined;
     if (options.isByIdentifier || (isWhole && scope === "read" && listFilters === undefined))
-      return (name, value) => restrictsIdentifiedCall(name, value, names, sent);
+      return (name, value) => restrictsLookup(name, value, names, sent);
     if (spends === "order") return (name, value) => (isPaymentColumn(name, value, sent) ? false : undefined);
     return undefined;
   }
@@ -189,8 +190,18 @@ export function defineMethod<Fields extends Parameters>(
       const sent = raw && withIdempotencyKey(raw);
       const members = sent && omitFields(sent);
       const values = parameters.parseParams(schema, members ?? rawParams);
-      const rejection = findRejected(members, outside, sent && selectTest(sent, members !== sent));
-      if (rejection !== undefined) throw new RpcError("InvalidParams", rejection);
+      const problem = isStrict
+        ? findUnknown(
+            members,
+            outside.filter(([member]) => !ENVELOPE.includes(member)),
+          )
+        : findRestriction(members, outside, sent && selectTest(sent, members !== sent));
+      if (problem !== undefined) {
+        await options.reject?.(context, values, problem);
+        // The unknown parameter may have been meant to identify another payment.
+        const data = isStrict && spends !== undefined ? { outcome: "unknown" } : {};
+        throw new RpcError("InvalidParams", problem, { data });
+      }
       unknownParameters.report(context.logger, members?.keys() ?? []);
       // A method may wait for the network before it reaches the account.
       const payment = spends === "order" ? keyedPayment.safeParse(values).data : undefined;

@@ -1,7 +1,8 @@
 import { CodedError, type ErrorData } from "@mobilecoin-ts/runtime";
 import type { WalletEngine } from "../../model/engine.ts";
-import { isIdempotencyKeyName } from "../shared/parameter-names.ts";
-import { type Members, mentionsIdempotencyKey } from "../shared/request-check.ts";
+import { isIdempotencyKeyName } from "../shared/restricting-names.ts";
+import { mentionsIdempotencyKey } from "../shared/restriction-check.ts";
+import type { Members } from "../shared/unknown-fields.ts";
 import type { Method } from "./method.ts";
 
 /** A call of a method that may build, send or cancel a payment. */

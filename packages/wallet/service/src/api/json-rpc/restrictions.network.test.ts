@@ -37,12 +37,12 @@ test("a restriction that would be ignored is rejected, wherever it is in the req
   const payment = { ...order, amount };
   const to = order.recipient_public_address;
   for (const [method, params, message, outcome] of [
-    [SWEEP, { ...order, spend_subaddress: to }, "spend_subaddress", "unpaid"],
-    [SWEEP, { ...order, reserve: "1" }, "mean reserve_value", "unpaid"],
-    [SWEEP, { ...order, dryRun: false }, "mean dry_run", "unpaid"],
-    [SWEEP, { ...order, trace: null }, "trace", "unpaid"],
+    [SWEEP, { ...order, spend_subaddress: to }, "spend_subaddress", "unknown"],
+    [SWEEP, { ...order, reserve: "1" }, "mean reserve_value", "unknown"],
+    [SWEEP, { ...order, dryRun: false }, "mean dry_run", "unknown"],
+    [SWEEP, { ...order, trace: null }, "trace", "unknown"],
     ["cancel_transaction", { account_id, idempotency_key: "key", dryRun: true }, "mean dry_run", "unknown"],
-    [SWEEP, { ...order, status: "new" }, "status", "unpaid"],
+    [SWEEP, { ...order, status: "new" }, "status", "unknown"],
     ["cancel_transaction", { ...payment, dryRun: true }, "mean dry_run", "unknown"],
     ["cancel_transaction", { ...payment, is_final: true }, "mean final", "unknown"],
     ["cancel_transaction", { ...payment, feeTokenId: "1" }, "mean fee_token_id", "unknown"],
@@ -87,13 +87,15 @@ test("a restriction that would be ignored is rejected, wherever it is in the req
     ["get_txos", { spent: false }, "spent"],
     ["get_txos", { txo_status: "spent" }, "txo_status"],
     ["get_addresses", { index: 1 }, "index"],
+    ["recover_account", { account_id, note: "a" }, "parameter note"],
     ["remove_account", { account_id, dry_run: true }, "dry_run"],
   ] as const)
     expect.soft(await rpc(method, params)).toMatchObject(rejection(message, outcome));
 
   const sweep = { method: SWEEP, params: order };
-  const misplaced = rejection("does not read dry_run", "unpaid");
+  const misplaced = rejection("does not read dry_run", "unknown");
   expect(await send("/wallet/v2?dry_run", sweep)).toMatchObject(misplaced);
+  expect(await send("/wallet/v2?trace=1", sweep)).toMatchObject(rejection("parameter trace", "unknown"));
   const batch = await shop.call("/wallet/v2", [{ ...sweep, dry_run: true }, { method: "version" }]);
   expect(batch.body).toMatchObject([{ error: { data: misplaced } }, { result: {} }]);
   const v1 = { method: PAY, params: { ...order, value_pmob: "1", token_id: "1" } };
@@ -109,6 +111,8 @@ test("the extra parameters that full-service's clients send are accepted", async
   await using shop = await TestShop.open();
   const { send, order, account_id } = await setUp(shop);
   const v1 = (method: string, params: object) => send("/wallet", { method, params, api_version: "2" });
+  const recovery = { method: "recover_account", params: { account_id }, api_version: "2" };
+  expect(await send("/wallet/v2", recovery)).toHaveProperty("coverage");
   const extras = { fee_value: String(FEE), fee_token_id: "0", comment: "" };
   const built = await v1("build_transaction", { ...order, value_pmob: "1", ...extras });
   expect(await v1("create_receiver_receipts", { ...built, account_id })).toHaveProperty("receiver_receipts");

@@ -1,6 +1,6 @@
 import { Code, ConnectError, type Interceptor } from "@connectrpc/connect";
 import type { Guard } from "../../guard/guard.ts";
-import { isIdempotencyKeyName, isRestrictingHeader, isUnset } from "../shared/parameter-names.ts";
+import { isIdempotencyKeyName, isRestrictingHeader, isUnset } from "../shared/restricting-names.ts";
 import { PUBLIC_SERVICES } from "./admit-calls.ts";
 import { findCall } from "./calls/all-calls.ts";
 import { callerEngine } from "./paying-engine.ts";

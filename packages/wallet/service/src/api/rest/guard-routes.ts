@@ -14,7 +14,6 @@ export const GUARD_ROUTES = [
     operationId: "listKeys",
     summary: "Lists all API keys, including revoked ones.",
     scope: "manage",
-    spends: false,
     request: z.object({}),
     response: object({
       keys: described(listOf(apiKeyJson), "All API keys, including revoked ones, without their secrets."),
@@ -28,7 +27,6 @@ export const GUARD_ROUTES = [
     summary: "Creates an API key, and returns its secret.",
     scope: "manage",
     needsUnrestrictedKey: true,
-    spends: false,
     request: keySettingsRequest,
     response: object({
       key: described(apiKeyJson, about.apiKey),
@@ -43,7 +41,6 @@ export const GUARD_ROUTES = [
     summary: "Replaces all settings of an API key.",
     scope: "manage",
     needsUnrestrictedKey: true,
-    spends: false,
     request: z.strictObject({
       id: z.string().describe(about.apiKeyId),
       settings: keySettingsRequest.describe("The key's complete new settings. Omitted limits are removed."),
@@ -59,7 +56,6 @@ export const GUARD_ROUTES = [
     operationId: "revokeKey",
     summary: "Revokes an API key permanently.",
     scope: "manage",
-    spends: false,
     request: z.object({ id: z.string().describe(about.apiKeyId) }),
     // A part of the record, such as some of its scopes, may be meant to restrict the call.
     accepts: [{ markers: [["name", "scopes", "created_at"]], schemas: [apiKeyJson.schema] }],
@@ -72,7 +68,6 @@ export const GUARD_ROUTES = [
     operationId: "listPendingApprovals",
     summary: "Lists the payments that are waiting for approval.",
     scope: "read",
-    spends: false,
     request: z.object({}),
     response: object({
       approvals: described(listOf(approvalJson), "The requests whose `status` is `pending`."),
@@ -87,7 +82,6 @@ export const GUARD_ROUTES = [
     operationId: "decideApproval",
     summary: "Approves or rejects a payment that another API key requested.",
     scope: "approve",
-    spends: true,
     request: z.strictObject({
       id: z.int().min(0).describe("The `id` of the approval request."),
       approve: z
@@ -105,7 +99,6 @@ export const GUARD_ROUTES = [
     operationId: "listAuditEntries",
     summary: "Lists the audit log's entries from a zero-based position.",
     scope: "manage",
-    spends: false,
     request: z.object({
       from: queryCount
         .default(0)

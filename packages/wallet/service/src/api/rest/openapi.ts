@@ -56,7 +56,7 @@ function describeRoute(route: Route) {
     operationId,
     summary,
     ...(narrowScope && { description: `The scope \`${narrowScope}\` is accepted instead of \`${scope}\`.` }),
-    ...(method === "GET" ? { parameters: describeQuery(request) } : describeBody(request)),
+    ...(method === "GET" ? { parameters: describeQuery(request) } : describeBody(request.strict())),
     security: [{ apiKey: [scope] }],
     responses: {
       200: { description: "The request succeeded.", content: { ...describeJson(response.schema), ...other } },

@@ -1,17 +1,9 @@
 import type { IncomingMessage } from "node:http";
-import { ROUTE_SELECTORS } from "@mobilecoin-ts/sdk/internal/values";
 import { readJson, validate } from "@mobilecoin-ts/service/http";
 import { z } from "zod";
 import { WalletServiceError } from "../../model/error.ts";
-import { findRejectedParameter } from "../shared/parameter-names.ts";
-import {
-  createRequestCheck,
-  listOutsideBody,
-  membersOf,
-  mentionsIdempotencyKey,
-} from "../shared/request-check.ts";
-import { listFields } from "../shared/values/json-schema.ts";
-import type { Result } from "../shared/values/results.ts";
+import { isIdempotencyKeyName } from "../shared/restricting-names.ts";
+import { createFieldCheck, describeUnknown, listOutsideBody, membersOf } from "../shared/unknown-fields.ts";
 import { createFieldFilter, type WholeObject } from "../shared/whole-objects.ts";
 
 /** The request body limits. The largest bodies are lists of allowed addresses. */
@@ -29,35 +21,32 @@ export const pageLimit = queryCount.transform((limit) => Math.min(limit, 1000)).
 interface RouteRules {
   readonly name: string;
   readonly method: string;
-  readonly spends: boolean;
-  readonly response: Result<never>;
   readonly accepts?: readonly WholeObject[];
 }
 
-/** Returns a function that reads a route's parameters, and throws if one is invalid or a restriction would be ignored. */
+/** Returns a function that reads a route's parameters, and throws if one is invalid, misplaced or unknown. */
 export function createParameterReader<Request extends z.ZodObject>(
-  { name, method, spends, response, accepts = [] }: RouteRules,
+  { name, method, accepts = [] }: RouteRules,
   request: Request,
 ): (incoming: IncomingMessage) => Promise<z.output<Request>> {
   const isPost = method === "POST";
   const known = Object.keys(request.shape);
-  const isStrict = spends || request.def.catchall instanceof z.ZodNever;
-  const listFilters = () => [...ROUTE_SELECTORS, ...(isPost ? [] : listFields(response.schema))];
-  const check = createRequestCheck({ call: name, isStrict, listFilters }, request);
+  const findUnknown = createFieldCheck(name, request);
   const omitFields = createFieldFilter(accepts, known);
   return async (incoming) => {
     const outside = isPost ? listOutsideBody(incoming) : [];
-    if (mentionsIdempotencyKey(outside)) {
+    if (outside.some(([one]) => isIdempotencyKeyName(one))) {
       reject(
         known.includes("idempotency_key")
           ? `${name} reads the idempotency key only from the body: pass it as idempotency_key`
           : `${name} does not support an idempotency key: omit it, and read the current state before you retry a request`,
       );
     }
+
     const { upgrade, "content-length": length } = incoming.headers;
     const hasBody = isPost || (Number(length) > 0 && upgrade === undefined);
-    const body = hasBody ? await readJson(incoming, BODY_LIMITS) : {};
-    const members = membersOf(body) ?? new Map<string, unknown>();
+    const members = membersOf(hasBody ? await readJson(incoming, BODY_LIMITS) : {});
+    if (members === undefined) reject(`${name} expects its body to be a JSON object`);
     const query = readQuery(incoming);
     for (const one of known) {
       if ((isPost ? query : members).has(one))
@@ -65,9 +54,10 @@ export function createParameterReader<Request extends z.ZodObject>(
       if (new Set(query.getAll(one)).size > 1)
         reject(`${name} got different values for the parameter ${one}: pass it once`);
     }
-    const values = isPost ? body : Object.fromEntries(query);
-    reject(isPost ? check(omitFields(members), outside) : check(values, [...members]));
-    if (isStrict) requireKnown(name, known, [...query.keys(), ...members.keys()]);
+
+    const values = Object.fromEntries(isPost ? omitFields(members) : query);
+    const problem = findUnknown(values, isPost ? outside : [...members]);
+    if (problem !== undefined) reject(problem);
     return validate(request, values);
   };
 }
@@ -78,9 +68,10 @@ export function readQuery({ url = "" }: IncomingMessage): URLSearchParams {
 
 /** Checks parameter names. @throws WalletServiceError `InvalidArgument` for any name that is not in `known`. */
 export function requireKnown(call: string, known: readonly string[], names: readonly string[]): void {
-  reject(findRejectedParameter({ call, known, isStrict: true }, names));
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) reject(describeUnknown(call, known, unknown));
 }
 
-function reject(problem: string | undefined): void {
-  if (problem !== undefined) throw new WalletServiceError("InvalidArgument", problem);
+function reject(problem: string): never {
+  throw new WalletServiceError("InvalidArgument", problem);
 }

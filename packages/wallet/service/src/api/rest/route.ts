@@ -41,9 +41,7 @@ interface Declaration<Request extends z.ZodObject, T> {
   readonly narrowScope?: "invoices";
   /** Whether keys with payout rules are forbidden, because the route could be used to avoid those rules. */
   readonly needsUnrestrictedKey?: boolean;
-  /** Whether the route can move funds, or allow a payment to proceed. It then rejects every unknown parameter. */
-  readonly spends: boolean;
-  /** The query of a GET, or the body of a POST. A `z.strictObject` rejects harmless unknown parameters too. */
+  /** The query of a GET, or the body of a POST. Any other name is rejected. */
   readonly request: Request;
   readonly response: Result<T>;
   /** The objects that a caller may send whole in a POST. Their fields are ignored, unless `request` has them. */

@@ -54,16 +54,25 @@ test("a key can be revoked by sending its whole record", async () => {
   expect((await shop.call("/keys/revoke", key)).body.key.revoked_at).toBeGreaterThan(0);
 });
 
-test("every read matches its schema, and accepts harmless extras but no restriction", async () => {
+test("every read matches its schema, and rejects every unknown parameter", async () => {
   await shop.call("/keys", { ...KEY, daily_limits: { 0: "1" } });
   const required: Record<string, string> = {
     "/statement": `account_id=${shop.accountId}`,
-    "/invoices": `id=${(await shop.create("a")).id}&_=1`,
+    "/invoices": `id=${(await shop.create("a")).id}`,
   };
   for (const { path, response } of ROUTES.filter(({ method }) => method === "GET")) {
-    const url = `${path}?${required[path] ?? "_=1&_=2&request_id=a&timestamp=1"}`;
+    const url = `${path}?${required[path] ?? ""}`;
     expect(response.schema.safeParse((await shop.call(url)).body).error, url).toBeUndefined();
-    for (const name of ["accountId", "token_id", "cursor", "status", "order", "idempotency_key"])
+    for (const name of [
+      "_",
+      "request_id",
+      "accountId",
+      "token_id",
+      "cursor",
+      "status",
+      "order",
+      "idempotency_key",
+    ])
       await expectRejection(`${url}&${name}=1`, `parameter ${name}`);
   }
 });
@@ -96,13 +105,16 @@ test.each([
   ["/webhooks", "parameter account_id", { topic: "deposits", account_id: "a" }],
   ["/webhooks", "parameter enabled_events", { topic: "deposits", enabled_events: [] }],
   ["/webhooks", "parameter secret", { topic: "deposits", secret: "a" }],
+  ["/webhooks", "parameter note", { topic: "deposits", note: null }],
+  ["/keys/revoke", "parameter note", { id: "a", note: "a" }],
+  ["/keys/revoke", "a JSON object", ["a"]],
+  ["/webhooks/remove?_=1", "parameter _", { id: "a" }],
   ["/webhooks/resume", "parameter after", { id: "a", after: "b" }],
 ])("POST %s is rejected: %s", (path, message, body) => expectRejection(path, message, body));
 
-test("a listed key can be sent back as settings, and a revocation ignores harmless extras", async () => {
+test("a listed key can be sent back as settings", async () => {
   const { key } = (await shop.call("/keys", KEY)).body;
   expect((await shop.call("/keys/change", { id: key.id, settings: key })).body).toEqual({ key });
-  expect((await shop.call("/keys/revoke", { id: key.id, note: "a", dry_run: false })).status).toBe(200);
 });
 
 test("a restriction in a header or in the body of a GET is rejected", async () => {

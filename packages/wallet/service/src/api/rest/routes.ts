@@ -40,7 +40,6 @@ function defineDocument(
     operationId,
     summary: `Returns the OpenAPI document "${title}".`,
     scope: "read",
-    spends: false,
     request: z.object({}),
     response: plain(
       z.object({

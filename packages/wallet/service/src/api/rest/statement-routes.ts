@@ -97,7 +97,6 @@ export const STATEMENT_ROUTE = defineRoute({
   operationId: "getStatement",
   summary: "Returns an account's balances and movements for a range of dates or blocks.",
   scope: "read",
-  spends: false,
   request: statementQuery,
   response: plain(statementJson),
   alternativeType: "text/csv",

@@ -3,6 +3,7 @@
  * describe the item and do not restrict the call, so they are removed before the parameters are read and checked.
  */
 import type { z } from "zod";
+import { invoiceJson } from "./feed-items.ts";
 import { listOwnFields } from "./values/json-schema.ts";
 
 export interface WholeObject {
@@ -16,6 +17,11 @@ export interface WholeObject {
   /** The call's own parameters that are removed too, because they have another meaning in the object. */
   readonly shadows?: readonly string[];
 }
+
+export const WHOLE_INVOICE: WholeObject = {
+  markers: [["account_id", "payment_request", "state"]],
+  schemas: [invoiceJson],
+};
 
 type Members = ReadonlyMap<string, unknown>;
 

@@ -120,6 +120,7 @@ export const accountMethods = [
     },
   }),
   method("recover_account", "build", {
+    isStrict: true,
     summary:
       "Starts a scan of all blocks for funds that Fog cannot find. get_account_status reports its progress.",
     params: { accountId: take.code.describe(about.accountId) },

@@ -1,5 +1,4 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { PAYMENT_MARKERS, PAYMENT_OPTIONS } from "@mobilecoin-ts/sdk/internal/values";
 import { canSign } from "../../../engine/payments/account-payments.ts";
 import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
 import type { TransactionLog, WalletEngine } from "../../../model/engine.ts";
@@ -19,7 +18,7 @@ import { method } from "../method.ts";
 import { amountModel } from "../models/amounts.ts";
 import { outcomeModel, transactionLogModel } from "../models/transaction-log.ts";
 import { type SignedTransaction, txProposalModel, txProposalParameter } from "../models/tx-proposal.ts";
-import { WHOLE_EVENT, WHOLE_LOG } from "../models/whole-responses.ts";
+import { WHOLE_EVENT, WHOLE_LOG, WHOLE_RESPONSES } from "../models/whole-responses.ts";
 import { known } from "../values/known.ts";
 import type { ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
@@ -34,7 +33,7 @@ import {
   withdrawalParameters,
 } from "./orders.ts";
 import { settled } from "./settled.ts";
-import { WHOLE_OBJECTS, WHOLE_REQUEST } from "./whole-requests.ts";
+import { WHOLE_REQUEST } from "./whole-requests.ts";
 
 export const submitParameters = {
   txProposal: txProposalParameter.describe(about.signedProposal),
@@ -213,17 +212,13 @@ export const transactionMethods = [
   }),
   method("cancel_transaction", "submit", {
     spends: "existing",
-    // The method is not strict, because a payment whose cancellation is rejected can still be paid.
+    isStrict: true,
+    reject: ({ engine }, params, problem) => stopAndReject(engine, params, problem),
     accepts: [
-      ...WHOLE_OBJECTS,
-      {
-        markers: PAYMENT_MARKERS.map((name) => [name]),
-        schemas: WHOLE_REQUEST.schemas,
-        shadows: PAYMENT_OPTIONS,
-      },
+      ...WHOLE_RESPONSES,
+      { ...WHOLE_REQUEST, shadows: ["fee_token_id", "spend_subaddress"] },
       { ...WHOLE_EVENT, markers: [["payees", "idempotency_key"]], shadows: ["transaction_log_id"] },
     ],
-    isByIdentifier: true,
     isPolled: true,
     summary:
       "Stops a payment and cancels it, unless it lands first; final also cancels a failed or unknown idempotency_key, and dry_run only returns the fee.",
@@ -250,7 +245,7 @@ export const transactionMethods = [
     async run({ engine }, params) {
       const { accountId, final: isFinal, dryRun: isDryRun, feeTokenId, spendSubaddress } = params;
       if (!isFinal && (feeTokenId !== undefined || spendSubaddress !== undefined))
-        throw new RpcError("InvalidParams", "fee_token_id and spend_subaddress require final: true");
+        return stopAndReject(engine, params, "fee_token_id and spend_subaddress require final: true");
       const account = isDryRun ? settled(engine, accountId) : engine.account(accountId);
       const cancelling = account.cancel(await findKey(engine, params), {
         isFinal,
@@ -261,14 +256,37 @@ export const transactionMethods = [
         // A rescan delays the cancellation, but not the stop.
         onStopped: () => void settled(engine, accountId),
       });
-      const { log, cancellation, fee, ...result } = await cancelling.catch((error: unknown) => {
-        // The engine wraps the errors of other layers, but clients expect the code `Resyncing`.
-        throw error instanceof Error && error.cause instanceof RpcError ? error.cause : error;
-      });
+      const { log, cancellation, fee, ...result } = await cancelling.catch(throwUnwrapped);
       return { ...result, transactionLog: log, cancellationLog: cancellation, feeAmount: fee };
     },
   }),
 ];
+
+/**
+ * Rejects a cancellation that has an unsupported parameter. It stores the stop first, because the payment could otherwise
+ * still be sent. It sends nothing, because the parameter may have been meant to limit the fee.
+ */
+async function stopAndReject(
+  engine: WalletEngine,
+  params: ValuesOf<typeof cancelParameters>,
+  problem: string,
+): Promise<never> {
+  const rejection = new RpcError("InvalidParams", `no cancellation was sent: ${problem}`);
+  if (params.dryRun) throw rejection;
+  await engine
+    .account(params.accountId)
+    .cancel(await findKey(engine, params), {
+      isFinal: params.final,
+      onStopped: () => Promise.reject(rejection),
+    })
+    .catch(throwUnwrapped);
+  throw rejection;
+}
+
+/** Throws the error of an `onStopped` callback. The engine wraps it, but clients expect its code, such as `Resyncing`. */
+function throwUnwrapped(error: unknown): never {
+  throw error instanceof Error && error.cause instanceof RpcError ? error.cause : error;
+}
 
 /** Returns the idempotency key of the payment to cancel. @throws RpcError `InvalidParams` */
 async function findKey(

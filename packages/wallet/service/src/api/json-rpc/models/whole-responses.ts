@@ -1,6 +1,6 @@
 /** The responses that programs pass back to a method, instead of selecting the fields that it needs. */
-import { depositJson, invoiceJson, withdrawalJson } from "../../shared/feed-items.ts";
-import type { WholeObject } from "../../shared/whole-objects.ts";
+import { depositJson, withdrawalJson } from "../../shared/feed-items.ts";
+import { WHOLE_INVOICE, type WholeObject } from "../../shared/whole-objects.ts";
 import { accountModel, addressModel } from "./account.ts";
 import { transactionLogModel } from "./transaction-log.ts";
 
@@ -23,5 +23,5 @@ export const WHOLE_RESPONSES: readonly WholeObject[] = [
     schemas: [addressModel.schema],
   },
   { markers: [["account_id", "txo_id", "public_key", "amount"]], schemas: [depositJson.schema] },
-  { markers: [["account_id", "payment_request", "state"]], schemas: [invoiceJson] },
+  WHOLE_INVOICE,
 ];

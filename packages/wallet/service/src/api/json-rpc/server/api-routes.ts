@@ -8,7 +8,7 @@ import {
   sendText,
 } from "@mobilecoin-ts/service/http";
 import { callerOf } from "../../shared/caller.ts";
-import { listOutsideBody } from "../../shared/request-check.ts";
+import { listOutsideBody } from "../../shared/unknown-fields.ts";
 import { formatJsonLine, type JsonText } from "../../shared/values/json.ts";
 import type { JsonRpcApi } from "../api.ts";
 import { helpText, openRpcDocument } from "../description.ts";

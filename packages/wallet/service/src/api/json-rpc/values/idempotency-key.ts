@@ -1,4 +1,4 @@
-import { isIdempotencyKeyName } from "../../shared/parameter-names.ts";
+import { isIdempotencyKeyName } from "../../shared/restricting-names.ts";
 import { RpcError } from "../error.ts";
 
 export const IDEMPOTENCY_KEY = "idempotency_key";

@@ -1,5 +1,5 @@
 import type { Logger } from "@mobilecoin-ts/service";
-import { formatParameterName } from "../../shared/parameter-names.ts";
+import { formatParameterName } from "../../shared/unknown-fields.ts";
 
 const WINDOW_MS = 10 * 60_000;
 const MAX_NAMES_PER_WINDOW = 10;

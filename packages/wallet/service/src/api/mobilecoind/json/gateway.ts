@@ -14,8 +14,9 @@ import type { ApiKeyOptions } from "../../../guard/startup-key.ts";
 import { type Authenticator, authenticationError, callerOf, requiresKey } from "../../shared/caller.ts";
 import { OUTCOME_HEADERS } from "../../shared/grpc-errors.ts";
 import { describeExcluded, isLedgerCall } from "../../shared/ledger-only.ts";
-import { createRequestCheck, listOutsideBody, mentionsIdempotencyKey } from "../../shared/request-check.ts";
+import { createRestrictionCheck, mentionsIdempotencyKey } from "../../shared/restriction-check.ts";
 import { type ServiceServerOptions, startServiceServer } from "../../shared/service-server.ts";
+import { listOutsideBody } from "../../shared/unknown-fields.ts";
 import { formatJsonLine } from "../../shared/values/json.ts";
 import { chooseGuard } from "../admit-calls.ts";
 import { type MobilecoindClient, PathValues, type Route } from "./route.ts";
@@ -77,7 +78,7 @@ export async function startMobilecoindJson(options: MobilecoindJsonOptions): Pro
   });
   for (const route of GATEWAY_ROUTES) {
     const call = `${route.method} ${route.path}`;
-    const findRejected = createRequestCheck({ call, isStrict: false }, route.body ?? z.object({}));
+    const findRejected = createRestrictionCheck({ call }, route.body ?? z.object({}));
     app.on(route.method, route.path, async (c) => {
       const request = c.env.incoming;
       const caller = callerOf(request);

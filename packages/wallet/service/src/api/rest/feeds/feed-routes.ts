@@ -54,7 +54,6 @@ export const FEED_ROUTES = [
     operationId: "listUncertainDeposits",
     summary: "Lists the outputs that may be either deposits or change.",
     scope: "read",
-    spends: false,
     request: pageQuery,
     response: object({
       deposits: described(
@@ -101,7 +100,6 @@ export function defineFeed({ member, ...route }: FeedDeclaration & { readonly me
   return defineRoute<typeof feedQuery, never>({
     ...route,
     method: "GET",
-    spends: false,
     request: feedQuery,
     // The source serializes each event, so that all transports deliver the same JSON.
     response: {

@@ -4,6 +4,7 @@ import type { Invoices } from "../../../engine/invoices/invoices.ts";
 import { WalletServiceError } from "../../../model/error.ts";
 import { invoiceJson } from "../../shared/feed-items.ts";
 import { plain } from "../../shared/values/results.ts";
+import { WHOLE_INVOICE } from "../../shared/whole-objects.ts";
 import { defineFeed } from "../feeds/feed-routes.ts";
 import { readQuery, requireKnown } from "../parameters.ts";
 import { defineRoute } from "../route.ts";
@@ -17,7 +18,6 @@ import {
 } from "./invoice-json.ts";
 
 const oneInvoice = z.object({ invoice: invoiceJson.describe("The invoice in its current state.") });
-const FILTERS = Object.keys(invoiceListQuery.shape);
 
 export const INVOICE_ROUTES = [
   defineRoute({
@@ -27,8 +27,8 @@ export const INVOICE_ROUTES = [
     summary: "Creates an invoice, or returns the one that has this idempotency key.",
     scope: "build",
     narrowScope: "invoices",
-    spends: false,
     request: invoiceRequest,
+    accepts: [WHOLE_INVOICE],
     response: plain(oneInvoice),
     async handle(body, { invoices }) {
       const invoice = await invoices.create({
@@ -52,7 +52,6 @@ export const INVOICE_ROUTES = [
     summary: "Returns the invoice that has `id`, or else a page of invoices, latest expiry first.",
     scope: "read",
     narrowScope: "invoices",
-    spends: false,
     request: z.object({
       id: z
         .string()
@@ -62,14 +61,10 @@ export const INVOICE_ROUTES = [
     }),
     response: plain(z.union([oneInvoice, invoicePageJson])),
     async handle({ id, state, expires_from, expires_before, after, limit }, { invoices, http, call }) {
-      const names = [...readQuery(http.env.incoming).keys()];
       if (id !== undefined) {
-        const filters = names.filter((name) => FILTERS.includes(name));
-        requireKnown(`${call.method} with id`, ["id"], filters);
+        requireKnown(`${call.method} with id`, ["id"], [...readQuery(http.env.incoming).keys()]);
         return toResponse(await invoices.get(id), invoices);
       }
-      // Any unknown name could be meant to select one invoice.
-      requireKnown(call.method, ["id", ...FILTERS], names);
       const filter = { state, expiresFrom: expires_from, expiresBefore: expires_before, after };
       const { invoices: found, cursor = null } = await invoices.list(filter, limit);
       return { invoices: found.map((one) => formatInvoice(one, invoices.checkoutUrl)), cursor };
@@ -82,7 +77,6 @@ export const INVOICE_ROUTES = [
     summary: "Cancels an invoice that has not been paid in full. Later payments are still recorded.",
     scope: "build",
     narrowScope: "invoices",
-    spends: false,
     request: invoiceId,
     response: plain(oneInvoice),
     handle: async ({ id }, { invoices }) => toResponse(await invoices.cancel(id), invoices),
@@ -94,7 +88,6 @@ export const INVOICE_ROUTES = [
     summary: "Searches for the payments to an invoice that is no longer watched.",
     scope: "build",
     narrowScope: "invoices",
-    spends: false,
     request: invoiceId,
     response: plain(oneInvoice),
     handle: async ({ id }, { invoices }) => toResponse(await invoices.recheck(id), invoices),

@@ -4,7 +4,7 @@
  */
 import { record, text } from "@mobilecoin-ts/documents";
 import { z } from "zod";
-import { membersOf } from "../../shared/request-check.ts";
+import { membersOf } from "../../shared/unknown-fields.ts";
 import { documentedAs } from "../../shared/values/json-schema.ts";
 
 export type CustomHeaders = ReadonlyMap<string, string>;

@@ -20,7 +20,6 @@ export const WEBHOOK_ROUTES = [
     operationId: "listWebhooks",
     summary: "Lists the webhooks with their delivery progress.",
     scope: "manage",
-    spends: false,
     request: z.object({}),
     response: object({
       webhooks: described(
@@ -41,7 +40,6 @@ export const WEBHOOK_ROUTES = [
     operationId: "createWebhook",
     summary: "Adds a webhook, and returns its secret.",
     scope: "manage",
-    spends: false,
     request: z.object({
       url: z.string().min(1).max(2_000).describe(about.webhookUrl),
       topic: z.enum(TOPICS).describe(about.topic),
@@ -88,7 +86,6 @@ export const WEBHOOK_ROUTES = [
     operationId: "removeWebhook",
     summary: "Removes a webhook, and reports the events that it has not delivered.",
     scope: "manage",
-    spends: false,
     request: webhookId,
     accepts: [WHOLE_WEBHOOK],
     response: object({
@@ -120,7 +117,6 @@ export const WEBHOOK_ROUTES = [
     operationId: "rotateWebhookSecret",
     summary: "Replaces a webhook's secret, and returns the new one. Both sign messages during the overlap.",
     scope: "manage",
-    spends: false,
     request: z.strictObject({
       id: z.string().describe(about.webhookId),
       overlap_seconds: z
@@ -145,7 +141,6 @@ export const WEBHOOK_ROUTES = [
     operationId: "resumeWebhook",
     summary: "Retries delivery to a webhook immediately, even if it has stopped.",
     scope: "manage",
-    spends: false,
     request: webhookId,
     accepts: [WHOLE_WEBHOOK],
     response: object({}),

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isAmountBug } from "./amount-bug.ts";
+import { isAmountBug } from "./caller-bugs.ts";
 
 const WRONG_VALUES = [undefined, null, Number.NaN, Infinity, -Infinity, true, false, {}, () => 1, ""];
 

@@ -1,0 +1,82 @@
+/**
+ * JavaScript callers have no type checks, and the reference's methods ignore unknown parameters. The client therefore
+ * checks each argument itself, before it sends a request.
+ */
+import { findFieldProblem, isObject, readField } from "@mobilecoin-ts/sdk/internal/values";
+
+const TYPES = {
+  string: ["a string", (value) => typeof value === "string"],
+  boolean: ["true or false", (value) => typeof value === "boolean"],
+  integer: [
+    "a bigint, a number or a decimal string",
+    (value) => ["bigint", "number", "string"].includes(typeof value),
+  ],
+  number: ["a number of at least 0", (value) => typeof value === "number" && value >= 0],
+  function: ["a function", (value) => typeof value === "function"],
+  signal: ["an AbortSignal", (value) => typeof readField(value, "throwIfAborted") === "function"],
+  array: ["an array", Array.isArray],
+  object: ["an object", isObject],
+  /** A field that its reader checks. */
+  any: ["", () => true],
+} satisfies Record<string, readonly [expected: string, accepts: (value: unknown) => boolean]>;
+
+/** The type of each field of an argument. */
+export interface Fields {
+  readonly [name: string]: keyof typeof TYPES | Fields;
+}
+
+/** An object that a caller may pass whole, such as a response. Its other fields describe it, and are not parameters. */
+export interface WholeObject {
+  /** The fields by which it is recognized. A stored object may lack the fields that a later release added. */
+  readonly markers: readonly string[];
+  readonly fields: readonly string[];
+}
+
+/** Returns the error for an invalid argument. An earlier call may have paid the same withdrawal. */
+export function createArgumentError(message: string, options?: ErrorOptions): TypeError {
+  return Object.assign(new TypeError(message, options), { outcome: "unknown" });
+}
+
+/** Returns the reason why a value does not have only `fields` of the right types, or undefined if it has. Null is absent. */
+export function findProblem(
+  value: unknown,
+  label: string,
+  fields: Fields,
+  accepts: readonly WholeObject[] = [],
+): string | undefined {
+  const described = accepts
+    .filter(({ markers }) => markers.every((name) => readField(value, name) !== undefined))
+    .flatMap((whole) => whole.fields);
+  let problem = findFieldProblem(value, label, Object.keys(fields), described);
+  for (const [name, type] of Object.entries(fields)) {
+    const field = readField(value, name);
+    if (field === undefined) continue;
+    if (typeof type === "object") problem ??= findProblem(field, name, type);
+    else if (!TYPES[type][1](field))
+      problem ??= `expected ${name} to be ${TYPES[type][0]}, got a ${typeof field}`;
+  }
+  return problem;
+}
+
+/**
+ * Checks an argument, and returns a plain copy that also has its inherited fields.
+ *
+ * @throws TypeError if it is not an object, or has an unknown field or a field of the wrong type.
+ */
+export function readArgument<T extends object>(
+  value: T,
+  label: string,
+  fields: Fields,
+  accepts?: readonly WholeObject[],
+): T {
+  const problem = findProblem(value, label, fields, accepts);
+  if (problem !== undefined) throw createArgumentError(problem);
+  const copy = { ...value };
+  for (const name of Object.keys(fields)) if (name in value) Reflect.set(copy, name, readField(value, name));
+  return copy;
+}
+
+/** Returns `fields` without `names`. */
+export function omit(fields: Fields, ...names: readonly string[]): Fields {
+  return Object.fromEntries(Object.entries(fields).filter(([name]) => !names.includes(name)));
+}
