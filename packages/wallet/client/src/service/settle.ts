@@ -167,6 +167,7 @@ export function readSettlement(params: WithdrawalRequest, settleOptions: SettleO
   requireKey(request);
   readId("account", request.account_id);
   requireAmount(request.amount, options);
+  if (!isAmountBug(request.amount)) requireAmountForm(request.amount);
   if (!options.cancel && isRecipientBug(request.recipient_public_address))
     throw createArgumentError(
       'expected recipient_public_address to be an address, got a missing value or text such as "undefined": correct it, and call settle again with the same key, or pass { cancel: true }',
@@ -183,9 +184,7 @@ function requireValueInRange({ amount }: WithdrawalRequest): void {
 
 /** Rejects an amount without a token, and one that a bug produced unless the withdrawal is being cancelled. */
 function requireAmount(amount: unknown, { cancel }: SettleOptions): void {
-  if (isAmountBug(amount)) {
-    if (cancel) return;
-  } else if (namesToken(amount)) return requireAmountForm(amount);
+  if (isAmountBug(amount) ? cancel : namesToken(amount)) return;
   const found = typeof amount === "string" ? `, got ${JSON.stringify(amount.slice(0, 50))}` : "";
   throw createArgumentError(
     `expected amount to be a string such as "12.5 MOB", or an integer value with its token${found}: correct it, and call settle again with the same key`,
