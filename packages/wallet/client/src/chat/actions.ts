@@ -1,5 +1,6 @@
 /** The calls with which a user acts in one conversation. */
 import {
+  checkAction,
   checkCall,
   createIdempotencyKey,
   INTERNALS,
@@ -93,7 +94,7 @@ export function createActions(
       const [{ to, amount, note: text, expiresAt: expiry }] = checkCall("conversation.request", args);
       const note = text ?? "";
       const toAddress = (await readMember(to, note))?.from.code;
-      const expiresAt = expiry === undefined || expiry === null ? undefined : Number(expiry);
+      const expiresAt = expiry === undefined ? undefined : Number(expiry);
       // A time in seconds would be in 1970.
       if (expiresAt !== undefined && !(Number.isSafeInteger(expiresAt) && expiresAt > Date.now()))
         throw invalid("expected `expiresAt` to be a future time, as a Date or in Unix milliseconds");
@@ -123,12 +124,13 @@ export function createActions(
       return reviewOrder(context, { ...state.draft, isNewKey: false }, sender);
     },
 
-    async cancelDraft(key) {
+    async cancelDraft(key, args) {
       findItem(key);
       outbox.setError(key, undefined);
       try {
-        // A stop is free, and is enough if no transaction can land.
+        // A stop is free, and is enough if no transaction can land. It applies even if the arguments are invalid.
         const stopped = await wallet[INTERNALS].stop(key);
+        checkAction("cancel", args);
         if (stopped?.outcome === "unknown") await getCancellations(wallet).request(stopped);
       } catch (error) {
         await outbox.settle(key, toError(error));

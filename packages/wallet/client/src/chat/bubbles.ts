@@ -1,5 +1,5 @@
 /** Builds the bubble of a message's copies, or of a draft. */
-import type { RequestMessage } from "@mobilecoin-ts/sdk/internal/values";
+import { checkAction, type RequestMessage } from "@mobilecoin-ts/sdk/internal/values";
 import { decideDisplay } from "../flow/payment-display.ts";
 import { type Entry, namePayment } from "./message-index.ts";
 import type { OutboxItem } from "./outbox.ts";
@@ -11,7 +11,16 @@ export interface BubbleActions {
   reviewRequest(request: RequestMessage): Promise<Review>;
   endRequest(kind: "decline" | "withdraw", request: RequestMessage): Promise<void>;
   reviewDraft(key: string): Promise<Review>;
-  cancelDraft(key: string): Promise<void>;
+  /** @param args The arguments that the app passed to the action. */
+  cancelDraft(key: string, args: readonly unknown[]): Promise<void>;
+}
+
+/** Returns an action that rejects any argument other than an event. */
+function checked<Result>(action: string, run: () => Promise<Result>): () => Promise<Result> {
+  return async (...args: readonly unknown[]) => {
+    checkAction(action, args);
+    return run();
+  };
 }
 
 export interface Drawn {
@@ -95,10 +104,11 @@ function listRequestActions(
   { status }: Verdict,
 ): Bubble["actions"] {
   if (status !== "open") return {};
-  if (request.key === undefined) return { withdraw: () => actions.endRequest("withdraw", request) };
+  if (request.key === undefined)
+    return { withdraw: checked("withdraw", () => actions.endRequest("withdraw", request)) };
   return {
-    review: () => actions.reviewRequest(request),
-    decline: () => actions.endRequest("decline", request),
+    review: checked("review", () => actions.reviewRequest(request)),
+    decline: checked("decline", () => actions.endRequest("decline", request)),
   };
 }
 
@@ -139,8 +149,10 @@ export function drawDraft(
     // An error next to a paid amount would invite a second payment. The missing `messageId` shows that it is unannounced.
     error: status === "paid" ? undefined : (item.error ?? flow.cancelError ?? flow.attestationError),
     actions: {
-      ...(canReview && { review: () => actions.reviewDraft(key) }),
-      ...(allowed.includes("cancel") && { cancel: () => actions.cancelDraft(key) }),
+      ...(canReview && { review: checked("review", () => actions.reviewDraft(key)) }),
+      ...(allowed.includes("cancel") && {
+        cancel: (...args: readonly unknown[]) => actions.cancelDraft(key, args),
+      }),
     },
   };
   return { bubble, order: time };

@@ -41,15 +41,6 @@ function allowsMerges({ from, changeTo, inputs, maxInputValue, authorize }: PayO
   return [from, changeTo, inputs, maxInputValue, authorize].every((option) => option === undefined);
 }
 
-function copyPayee({ to, amount, tokenId, paymentRequestId }: Payee): Payee {
-  return {
-    to,
-    ...(amount !== undefined && { amount }),
-    ...(tokenId !== undefined && { tokenId }),
-    ...(paymentRequestId !== undefined && { paymentRequestId }),
-  };
-}
-
 function isHeld(error: Error): boolean {
   return error instanceof SdkError && error.data.reserved !== undefined;
 }
@@ -107,13 +98,13 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     else this.#quote(this.#sender.pay, call.payees, call.options);
   };
 
-  /** Returns a copy of a call's arguments. If they are misplaced, it reports the error and returns undefined. */
+  /** Returns a copy of a call's arguments. If they are invalid, it reports the error and returns undefined. */
   #checkCall(args: Parameters<Pay>): { readonly payees: Payee[]; readonly options: PayOptions } | undefined {
     return this.#reportError(() => {
       const [to, options = {}] = checkCall("pay", args, { hookOptions: this.hookOptions });
       this.#requireUsableKey(options);
       // The copies keep later edits of a form's objects from changing what `confirm` pays.
-      return { payees: [to].flat().map(copyPayee), options };
+      return { payees: [to].flat(), options };
     });
   }
 
@@ -122,7 +113,7 @@ export class PaymentReview extends ExternalStore<ReviewState> {
     if (conflict !== undefined) throw conflict;
   }
 
-  /** Runs an action that takes no arguments. If it was given a key or a limit, this reports an error instead. */
+  /** Runs an action that takes no arguments. If it was given one other than an event, this reports an error instead. */
   runAction(name: string, args: readonly unknown[], action: () => void): void {
     this.#reportError(() => {
       checkAction(name, args);

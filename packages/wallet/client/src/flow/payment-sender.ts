@@ -14,6 +14,7 @@ import {
   readKeyRejection,
   readOutcome,
   SdkError,
+  stopAndReject,
 } from "@mobilecoin-ts/sdk/internal/values";
 import type { Payment, PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
 import { type Topic, type Watch, watchChanges } from "./change-feed.ts";
@@ -48,6 +49,14 @@ function keyConflict(problem: string): SdkError {
 
 export function hasCode(error: unknown, code: SdkError["code"]): boolean {
   return error instanceof SdkError && error.is(code);
+}
+
+/** Returns whether a call failed because of its address or another argument, so that only a corrected call can succeed. */
+export function hasInvalidArguments({ payment, error }: PaymentState): boolean {
+  // A retry can still resolve an earlier call's payment.
+  if (payment?.outcome === "unknown") return false;
+  if (!(error instanceof SdkError)) return error?.name === "AccountError";
+  return error.is("InvalidPayment") && (error.data.reason ?? error.data.obstacle) === undefined;
 }
 
 export function wasCancelled({ payment, error }: PaymentState): boolean {
@@ -164,8 +173,12 @@ export class PaymentSender extends ExternalStore<SenderState> {
   };
 
   readonly cancel = async (...args: readonly unknown[]): Promise<void> => {
-    checkAction("cancel", args);
     const { payment } = this.read();
+    try {
+      checkAction("cancel", args);
+    } catch (error) {
+      return stopAndReject(error, payment, this.#wallet.cancel.bind(this.#wallet));
+    }
     if (payment !== undefined) await getCancellations(this.#wallet).request(payment);
   };
 

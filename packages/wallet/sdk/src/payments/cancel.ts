@@ -31,6 +31,8 @@ export interface CancelOptions extends Pick<PayOptions, "maxFee" | "authorize">,
   readonly savesCall?: boolean;
   /** @internal Whether `cancel` only continues a saved request. Without one, it stops nothing and sends nothing. */
   readonly resumesCall?: boolean;
+  /** @internal Whether to only store the stop, because the caller's other arguments were rejected. */
+  readonly stopsOnly?: boolean;
 }
 
 export interface CancelKeyOptions extends CancelOptions {
@@ -57,6 +59,7 @@ export async function cancelPayment(
       { data: markStopped({ outcome: "unknown" }) },
     );
   }
+  if (options.stopsOnly) return stopped;
   if (options.savesCall && !wasDiscarded(found, stopped)) {
     const maxFee = readValue(core.network, options.maxFee, stopped.terms.tokenId, "maxFee");
     await saveCancellation(records, stopped, maxFee);

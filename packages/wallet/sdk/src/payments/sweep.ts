@@ -110,7 +110,13 @@ class Sweep {
         "InvalidPayment",
         "this payment request has an amount; use `pay` instead of a sweep",
       );
-    const { value, tokenId } = amountWithToken(core.network, options.reserve ?? 0n, options.tokenId);
+    const { value, tokenId } = amountWithToken(
+      core.network,
+      options.reserve ?? 0n,
+      options.tokenId,
+      0n,
+      "reserve",
+    );
     this.#core = core;
     this.#to = to;
     this.#options = options;

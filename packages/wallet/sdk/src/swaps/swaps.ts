@@ -149,8 +149,8 @@ export class Swaps {
   async offer(...args: Parameters<Swaps["offer"]>): Promise<SwapOffer> {
     const [offerAmount, requestAmount, options = {}] = checkCall("swaps.offer", args);
     const [give, want] = [
-      positiveAmount(this.#context.network, offerAmount),
-      positiveAmount(this.#context.network, requestAmount),
+      positiveAmount(this.#context.network, offerAmount, undefined, 0n, "offerAmount"),
+      positiveAmount(this.#context.network, requestAmount, undefined, 0n, "requestAmount"),
     ];
     requireFitsOutput(want.value);
     const { partial, payTo = this.#context.account.defaultSubaddress } = options;

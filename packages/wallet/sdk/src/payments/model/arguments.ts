@@ -5,11 +5,11 @@
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
-import { isObject, readField } from "../../known-fields.ts";
+import { isObject } from "../../known-fields.ts";
 import { parseAmount } from "../../parse-amount.ts";
 import { findTokenId, readTokenId } from "../../token-id.ts";
 import type { TokenSource } from "../../tokens.ts";
-import { findResembled } from "./field-matching.ts";
+import { AMOUNT, readArgument } from "./argument-types.ts";
 import { generateKey } from "./payment-ids.ts";
 
 /**
@@ -25,6 +25,7 @@ const U64_LIMIT = 1n << 64n;
  * Validates an amount and returns it with its token id. Zero is allowed.
  *
  * @param tokenId The token that the caller specified separately, if any.
+ * @param name The field or parameter that holds the amount.
  * @throws SdkError `InvalidPayment`.
  */
 export function amountWithToken(
@@ -32,21 +33,23 @@ export function amountWithToken(
   input: AmountLike | undefined,
   tokenId?: bigint,
   defaultTokenId = 0n,
+  name = "amount",
 ): Amount {
-  const amount = toAmount(input, network) ?? { value: input, tokenId };
-  const value = nonNegative(amount.value, "the amount", 'a string such as "12.5 MOB" or ');
+  const amount = toAmount(input, network, name) ?? { value: input, tokenId };
+  const value = nonNegative(amount.value, `the ${name}`, 'a string such as "12.5 MOB" or ');
   const token = readTokenId(amount.tokenId ?? tokenId ?? defaultTokenId);
   if (token === readTokenId(tokenId ?? token)) return { value, tokenId: token };
   throw new SdkError(
     "InvalidPayment",
-    `the amount is in token ${token}, but tokenId is ${tokenId}; specify only one`,
+    `the ${name} is in token ${token}, but tokenId is ${tokenId}; specify only one`,
   );
 }
 
 /** Works like `amountWithToken`, but also rejects zero. */
 export function positiveAmount(...input: Parameters<typeof amountWithToken>): Amount {
   const amount = amountWithToken(...input);
-  if (amount.value === 0n) throw new SdkError("InvalidPayment", "the amount must be greater than 0");
+  const [, , , , name = "amount"] = input;
+  if (amount.value === 0n) throw new SdkError("InvalidPayment", `the ${name} must be greater than 0`);
   return amount;
 }
 
@@ -61,7 +64,7 @@ export function readValue(
   tokenId: bigint,
   name: string,
 ): bigint | undefined {
-  const amount = toAmount(input, network);
+  const amount = toAmount(input, network, name);
   if (!amount)
     return input === undefined || input === null
       ? undefined
@@ -74,20 +77,15 @@ export function readValue(
 }
 
 /** Returns the amount if the input specifies its token. @throws SdkError `InvalidPayment` for a malformed string. */
-function toAmount(input: AmountLike | undefined, network: TokenSource): Amount | undefined {
-  if (isObject(input) && (input.tokenId ?? undefined) === undefined) {
-    const other = Object.keys(input).find(
-      (name) => findResembled(name, ["tokenId"]) && findTokenId(readField(input, name) ?? 0n) !== 0n,
-    );
-    if (other !== undefined)
-      throw new SdkError("InvalidPayment", `expected the amount's token in \`tokenId\`, got \`${other}\``);
-  }
+function toAmount(input: AmountLike | undefined, network: TokenSource, name: string): Amount | undefined {
+  if (isObject(input))
+    readArgument(input, AMOUNT, name, (problem) => new SdkError("InvalidPayment", problem));
   if (typeof input !== "string") return typeof input === "object" ? input : undefined;
   try {
     return parseAmount(input, network);
   } catch (cause) {
     if (!(cause instanceof SdkError)) throw cause;
-    throw new SdkError("InvalidPayment", cause.message, { cause });
+    throw new SdkError("InvalidPayment", `invalid ${name}: ${cause.message}`, { cause });
   }
 }
 

@@ -1,212 +1,191 @@
 /** Declares the arguments of every call that spends, reserves or cancels, and of the calls that preview one. */
+import { describeNonRecord } from "../../known-fields.ts";
+import {
+  ADDRESS,
+  AMOUNT,
+  type ArgumentType,
+  BIGINT,
+  BYTES,
+  CALLBACK,
+  FLAG,
+  GIFT,
+  HISTORY_ENTRY,
+  KEY,
+  MERGE_STEP,
+  NUMBER,
+  OFFER,
+  PAYMENT,
+  QUOTE,
+  RECIPIENT,
+  SHORTFALL,
+  SIGNAL,
+  TEXT,
+  TOKEN_ID,
+} from "./argument-types.ts";
 
-/** The type of a field's value. */
-export type ValueKind =
-  | "address"
-  | "amount"
-  | "callback"
-  | "flag"
-  | "index"
-  | "inputs"
-  | "key"
-  | "memos"
-  | "number"
-  | "partial"
-  | "signal"
-  | "text"
-  | "token";
+/** A call's parameters in order. Only `options` may be omitted, unless it has a required field. */
+type Call = Readonly<Record<string, ArgumentType>>;
 
-export interface Field {
-  readonly kind: ValueKind;
-  /** Whether ignoring the field could move funds wrongly, so that a call that does not have it must reject it. */
-  readonly restricts?: true;
-  /** Other names with the same meaning, which include those of other payment SDKs. */
-  readonly synonyms?: string;
+/** Returns the type of an object with these fields. */
+function record(fields: Call, rules: Omit<ArgumentType, "expected" | "fields"> = {}): ArgumentType {
+  return {
+    expected: `an object such as { ${Object.keys(fields).slice(0, 2).join(", ")} }`,
+    fields,
+    ...rules,
+  };
 }
 
-const restricting = (kind: ValueKind, synonyms: string): Field => ({ kind, restricts: true, synonyms });
+const WAITING = { signal: SIGNAL, pollInterval: NUMBER, resubmitInterval: NUMBER, onRetry: CALLBACK };
+const SENDING = { maxFee: AMOUNT, ...WAITING };
 
-export const FIELDS = {
-  to: restricting("address", "recipient destination address payee toAddress recipientAddress"),
-  amount: restricting("amount", "value maxAmount amountLimit limit"),
-  tokenId: restricting("token", "token currency asset symbol"),
-  paymentRequestId: { kind: "index", synonyms: "paymentRequest" },
-  idempotencyKey: restricting(
-    "key",
-    "key nonce paymentId paymentKey requestKey retryKey uniqueKey dedupKey dedupeKey deduplicationId clientToken",
-  ),
-  fee: restricting("amount", "feeAmount feeValue feeRate networkFee gasPrice"),
-  maxFee: restricting("amount", "gas gasLimit"),
-  from: restricting(
-    "index",
-    "form source sender subaddress subaddressIndex fromSubaddress fromAddress fromIndex " +
-      "spendSubaddress sourceSubaddress",
-  ),
-  changeTo: restricting("index", "change changeAddress changeSubaddress changeIndex"),
-  inputs: restricting("inputs", "utxos txos txoIds inputKeys"),
-  maxInputValue: restricting("amount", "maxInput maxSpendableValue"),
-  tombstoneBlock: restricting("index", "tombstone tombstoneDistance expiry expiresAt expiresIn validUntil"),
-  tombstoneDistance: restricting("index", "tombstone tombstoneBlock expiry expiresAt expiresIn validUntil"),
-  authorize: restricting("callback", "approve confirm"),
-  approve: restricting("callback", "authorize confirm"),
-  reserve: restricting(
-    "amount",
-    "keep keepAmount leave buffer float cushion retain remain remaining minBalance minimumBalance reserveValue",
-  ),
-  fill: restricting("amount", "amount value fillAmount partial partialFill"),
-  partial: restricting("partial", "minFill"),
-  payTo: restricting("address", "to recipient destination address"),
-  subaddress: restricting("index", "to changeTo subaddressIndex toSubaddress"),
-  // No call has this option, because a wallet has one account.
-  account: restricting("index", "accountIndex wallet"),
-  memos: { kind: "memos" },
-  note: { kind: "text" },
-  outputs: { kind: "number" },
-  attempt: { kind: "text", synonyms: "attemptId" },
-  isSent: { kind: "flag", synonyms: "sent wasSent submitted" },
-  signal: { kind: "signal", synonyms: "abortSignal" },
-  pollInterval: { kind: "number" },
-  resubmitInterval: { kind: "number" },
-  onRetry: { kind: "callback" },
-} as const satisfies Record<string, Field>;
-
-export type FieldName = keyof typeof FIELDS;
-
-export interface Call {
-  /** The names of the parameters. The options are the one that is named `options`. */
-  readonly parameters: readonly string[];
-  /** The fields of the first argument, if it is an object that describes the payment. */
-  readonly fields?: readonly FieldName[];
-  /** The field that the first argument stands for. */
-  readonly first?: FieldName;
-  readonly options?: readonly FieldName[];
-  /** The options that only this repository's packages pass. They are valid, but a row may have columns with their names. */
-  readonly internal?: readonly string[];
-  /** The restricting fields of other calls that this call can ignore safely. */
-  readonly harmless?: readonly FieldName[];
-  /** The options that the call rejects whatever their value is. */
-  readonly rejected?: readonly FieldName[];
-  /** What to do about a restriction that the call cannot apply. Defaults to removing it. */
-  readonly advice?: string;
-  /** Whether the call sends nothing, so that it satisfies a request for a dry run. */
-  readonly isPreview?: true;
-  /** Whether the call spends everything by default, so that any unknown amount could be meant as a limit. */
-  readonly spendsAll?: true;
-}
-
-const WAITING = ["signal", "pollInterval", "resubmitInterval", "onRetry"] as const;
-
-export const PAY_OPTIONS = [
-  "idempotencyKey",
-  "fee",
-  "maxFee",
-  "memos",
-  "from",
-  "changeTo",
-  "inputs",
-  "maxInputValue",
-  "tombstoneBlock",
-  "authorize",
-  ...WAITING,
-] as const;
-
-const PAYEE_FIELDS = ["to", "amount", "tokenId", "paymentRequestId"] as const;
-
-const PAY: Call = {
-  parameters: ["payee", "options"],
-  fields: PAYEE_FIELDS,
-  options: PAY_OPTIONS,
-  internal: ["series", "savesCall", "discardsAtStart"],
+const MEMOS: ArgumentType = {
+  expected: '"history", "none" or an object; payments cannot carry text',
+  accepts: (value) => value === "history" || value === "none",
+  fields: { sender: BIGINT, paymentIntentId: BIGINT, redemption: BYTES },
+  exclusive: "redemption",
 };
 
-const PREVIEW: Call = { ...PAY, harmless: ["tombstoneDistance"], isPreview: true };
+const INPUTS: ArgumentType = {
+  expected: "a list of public keys, each a Uint8Array",
+  accepts: (value) => Array.isArray(value) && value.every(ArrayBuffer.isView),
+};
 
-/** A call whose id is derived from the output that it spends, so that it needs no idempotency key. */
-const spendingOutput = (parameter: string, ...options: FieldName[]): Call => ({
-  parameters: [parameter, "options"],
-  options: [...options, "maxFee", ...WAITING],
-  harmless: ["idempotencyKey"],
-});
+const PAY_FIELDS = {
+  idempotencyKey: KEY,
+  maxFee: AMOUNT,
+  fee: AMOUNT,
+  memos: MEMOS,
+  from: BIGINT,
+  changeTo: BIGINT,
+  inputs: INPUTS,
+  maxInputValue: AMOUNT,
+  tombstoneBlock: BIGINT,
+  authorize: CALLBACK,
+  ...WAITING,
+};
+
+const PAY_RULES = {
+  internal: ["series", "savesCall", "discardsAtStart"],
+  results: [QUOTE],
+};
+
+const WITH_AMOUNT = [QUOTE, PAYMENT, HISTORY_ENTRY, MERGE_STEP];
+
+const payee = record(
+  { to: RECIPIENT, amount: AMOUNT, tokenId: TOKEN_ID, paymentRequestId: BIGINT },
+  { required: ["to"], results: WITH_AMOUNT, mayBeList: true },
+);
+
+const payment: ArgumentType = {
+  ...TEXT,
+  expected: "a payment or its idempotency key",
+  fields: { id: KEY },
+  required: ["id"],
+  results: [PAYMENT],
+};
+
+const gift: ArgumentType = {
+  ...TEXT,
+  expected: "a gift or its code",
+  fields: { code: TEXT },
+  required: ["code"],
+  results: [GIFT],
+};
+
+const offer: ArgumentType = {
+  ...BYTES,
+  expected: "an offer or its bytes",
+  fields: { bytes: BYTES },
+  required: ["bytes"],
+  results: [OFFER],
+};
+
+const TRANSACTION: ArgumentType = {
+  expected: "a signed transaction",
+  accepts: (value) => describeNonRecord(value) === undefined,
+};
+
+const TIME: ArgumentType = {
+  expected: "a Date or Unix milliseconds",
+  accepts: (value) => value instanceof Date || typeof value === "number",
+};
+
+const PAY: Call = { payee, options: record(PAY_FIELDS, PAY_RULES) };
+
+const CHAT_FIELDS = { to: TEXT, amount: AMOUNT, note: TEXT };
+
+export const HOOK_OPTIONS = record({ idempotencyKey: KEY });
 
 export const CALLS = {
   pay: PAY,
-  quote: PREVIEW,
-  checkPayment: PREVIEW,
-  prepare: { ...PAY, isPreview: true },
-  prepareUnsigned: { ...PAY, options: [...PAY_OPTIONS, "tombstoneDistance"], isPreview: true },
+  quote: PAY,
+  checkPayment: { payee, options: record(PAY_FIELDS, { ...PAY_RULES, required: ["idempotencyKey"] }) },
+  prepare: PAY,
+  prepareUnsigned: { payee, options: record({ ...PAY_FIELDS, tombstoneDistance: BIGINT }, PAY_RULES) },
   sweep: {
-    parameters: ["to", "options"],
-    first: "to",
-    options: [
-      "idempotencyKey",
-      "maxFee",
-      "memos",
-      "paymentRequestId",
-      "tokenId",
-      "reserve",
-      "approve",
-      ...WAITING,
-    ],
-    internal: ["maxAmount", "check", "series", "tombstoneBlock", "discardsAtStart"],
-    rejected: ["amount", "from", "inputs", "maxInputValue", "changeTo", "fee", "authorize"],
-    advice: "a sweep spends from the whole account at the network's fee, so use `pay` instead",
-    spendsAll: true,
+    to: RECIPIENT,
+    options: record(
+      {
+        idempotencyKey: KEY,
+        reserve: AMOUNT,
+        tokenId: TOKEN_ID,
+        memos: MEMOS,
+        paymentRequestId: BIGINT,
+        approve: CALLBACK,
+        ...SENDING,
+      },
+      { internal: ["maxAmount", "check", "series", "tombstoneBlock", "discardsAtStart"] },
+    ),
   },
   merge: {
-    parameters: ["goal", "options"],
-    fields: ["amount", "tokenId", "outputs"],
-    options: ["maxFee", ...WAITING],
-    harmless: ["idempotencyKey", "to"],
+    // A merge needs no key, so only a goal can have the one that a shortfall reports.
+    goal: record(
+      { amount: AMOUNT, tokenId: TOKEN_ID, outputs: NUMBER },
+      { required: ["amount"], results: [...WITH_AMOUNT, SHORTFALL] },
+    ),
+    options: record(SENDING),
   },
-  submit: {
-    parameters: ["payment", "options"],
-    first: "idempotencyKey",
-    options: ["attempt", "maxFee", ...WAITING],
-    internal: ["discardsAtStart"],
-    advice: "pass it to `prepare` instead",
-  },
+  submit: { payment, options: record({ attempt: TEXT, ...SENDING }, { internal: ["discardsAtStart"] }) },
   cancel: {
-    parameters: ["payment", "options"],
-    first: "idempotencyKey",
-    options: ["maxFee", "authorize", ...WAITING],
-    internal: ["untilAccepted", "savesCall", "resumesCall"],
+    payment,
+    options: record(
+      { ...SENDING, authorize: CALLBACK },
+      { internal: ["untilAccepted", "savesCall", "resumesCall", "stopsOnly"] },
+    ),
   },
-  discard: { parameters: ["payment"], first: "idempotencyKey" },
+  discard: { payment },
   adopt: {
-    parameters: ["id", "tx", "options"],
-    first: "idempotencyKey",
-    options: ["isSent"],
-    internal: ["isPrivate"],
-    isPreview: true,
+    id: KEY,
+    tx: TRANSACTION,
+    options: record({ isSent: FLAG }, { required: ["isSent"], internal: ["isPrivate"] }),
   },
   "gifts.create": {
-    parameters: ["amount", "options"],
-    first: "amount",
-    options: ["tokenId", "note", "idempotencyKey", "maxFee", ...WAITING],
-    internal: ["discardsAtStart"],
+    amount: AMOUNT,
+    options: record(
+      { idempotencyKey: KEY, note: TEXT, tokenId: TOKEN_ID, ...SENDING },
+      { internal: ["discardsAtStart"] },
+    ),
   },
-  "gifts.claim": spendingOutput("code", "note", "subaddress"),
-  "gifts.cancel": spendingOutput("gift"),
+  "gifts.claim": { code: TEXT, options: record({ note: TEXT, subaddress: BIGINT, ...SENDING }) },
+  "gifts.cancel": { gift, options: record(SENDING) },
   "swaps.offer": {
-    parameters: ["offerAmount", "requestAmount", "options"],
-    first: "amount",
-    options: ["partial", "payTo", "tombstoneDistance"],
-    // The taker pays the fee.
-    harmless: ["maxFee"],
+    offerAmount: AMOUNT,
+    requestAmount: AMOUNT,
+    options: record({
+      partial: record({ minFill: AMOUNT }, { required: ["minFill"] }),
+      payTo: ADDRESS,
+      tombstoneDistance: BIGINT,
+    }),
   },
-  "swaps.reserve": { parameters: ["offer"] },
-  "swaps.accept": spendingOutput("offer", "fill"),
-  "swaps.cancel": spendingOutput("offer"),
+  "swaps.reserve": { offer },
+  "swaps.accept": { offer, options: record({ fill: AMOUNT, ...SENDING }) },
+  "swaps.cancel": { offer, options: record(SENDING) },
   "conversation.review": {
-    parameters: ["payment"],
-    fields: ["to", "amount", "note", "idempotencyKey"],
-    advice: "a chat pays with the reviewed fee, from the default address, in the amount's token",
+    payment: record({ ...CHAT_FIELDS, idempotencyKey: KEY }, { required: ["to", "amount"] }),
   },
   "conversation.request": {
-    parameters: ["request"],
-    fields: ["to", "amount", "note"],
-    harmless: ["idempotencyKey"],
+    request: record({ ...CHAT_FIELDS, expiresAt: TIME }, { required: ["to", "amount"] }),
   },
-} as const satisfies Record<string, Call>;
+} satisfies Record<string, Call>;
 
 export type CallName = keyof typeof CALLS;
