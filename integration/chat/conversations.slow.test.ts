@@ -265,10 +265,10 @@ test("a review warns about an equal payment, and rejects mistakes", async () => 
   expect(describeError((await room.review(order)).warning)).toContain("Check your history");
   expect((await room.review({ ...order, amount: "2 MOB" })).warning).toBeUndefined();
   const review = (...args: unknown[]): Promise<unknown> => Reflect.apply(room.review, undefined, args);
-  await expect(review({ ...order, idempotency_key: "gift" })).rejects.toThrow("pass `idempotencyKey`");
-  await expect(review(order, { idempotencyKey: "gift" })).rejects.toThrow("pass `idempotencyKey`");
-  await expect(review({ ...order, maxFee: 1n })).rejects.toThrow("does not accept `maxFee`");
-  await expect(review({ to: "bob", amount: 5n, tokenId: 1n })).rejects.toThrow("does not accept `tokenId`");
+  await expect(review({ ...order, idempotency_key: "gift" })).rejects.toThrow("field `idempotency_key`");
+  await expect(review(order, { idempotencyKey: "gift" })).rejects.toThrow("extra argument");
+  await expect(review({ ...order, maxFee: 1n })).rejects.toThrow("field `maxFee`");
+  await expect(review({ to: "bob", amount: 5n, tokenId: 1n })).rejects.toThrow("field `tokenId`");
   await expect(review({ ...order, to: "carol" })).rejects.toThrow("no address");
   await expect(review({ ...order, to: "alice" })).rejects.toThrow("another user's id");
   await expect(review({ ...order, note: "x".repeat(1001) })).rejects.toThrow("at most 1000");

@@ -156,6 +156,7 @@ test("double clicks and a remounted form pay once, until the form is reset", asy
   const first = mount(() => usePayment(wallet));
   first.now.pay({ ...invoice, to: "ann" });
   await poll(() => first.now.status).toBe("unpaid");
+  expect(first.now.actions).toEqual({});
   const pay = vi.spyOn(wallet, "pay");
   first.now.pay(invoice);
   first.now.pay(invoice);
@@ -453,8 +454,7 @@ test("pay and review refuse a key that differs from the hook's own", async () =>
     await poll(() => app.now.send.error).toBeUndefined();
   }
   expect(ledger.proposed).toEqual([]);
-  const row = { ...invoice, idempotencyKey: "order-1" };
-  app.now.send.pay(row);
+  app.now.send.pay(invoice, { idempotencyKey: "order-1" });
   await poll(() => app.now.send.status).toBe("paid");
 });
 
@@ -484,6 +484,19 @@ test("a key that another device used for other terms is never unpaid, and does n
   });
   app.now.send.pay(invoice, { idempotencyKey: "order-2" });
   await poll(() => app.now.send).toMatchObject({ status: "paid", error: undefined });
+});
+
+test("the hook's cancel with a stray field stops the payment, and sends nothing", async () => {
+  await using wallet = await open(mnemonic);
+  const { id } = await wallet.prepare(invoice, { idempotencyKey: createIdempotencyKey() });
+  await wallet.transaction(id);
+  const hook = mount(() => usePayment(wallet, { idempotencyKey: id }));
+  await poll(() => hook.now.payment).toBeDefined();
+  await expect(Reflect.apply(hook.now.cancel, undefined, [{ reason: "refund" }])).rejects.toThrow(
+    "is stopped",
+  );
+  expect(await wallet.payment(id)).toMatchObject({ isCancelRequested: true, outcome: "unknown" });
+  expect(ledger.proposed).toEqual([]);
 });
 
 test("the hook reports misplaced arguments, and starts no payment", async () => {

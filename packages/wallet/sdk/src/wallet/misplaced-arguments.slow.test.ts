@@ -9,7 +9,7 @@ import { parseViewKeys } from "../signing/view-keys.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
-import { FEE, ledgerOfStrangers, listTransactions, MOB } from "../testing/people.ts";
+import { FEE, ledgerOfStrangers, MOB } from "../testing/people.ts";
 import { fieldsOf } from "../worker/fields-of.ts";
 import { openWallet as openInWorker } from "../worker/open-wallet.ts";
 import { serveWallets } from "../worker/serve-wallets.ts";
@@ -56,7 +56,6 @@ let ledger: MemoryLedger;
 beforeEach(() => {
   ledger = ledgerOfStrangers();
   ledger.fund(keys.defaultSubaddress, Array<bigint>(4).fill(3n * MOB));
-  vi.spyOn(console, "warn").mockImplementation(() => {});
 });
 
 afterEach(() => vi.restoreAllMocks());
@@ -115,7 +114,7 @@ describe.each([
     expect([...names, "internals"].filter((name) => name in wallet)).toEqual([]);
   });
 
-  test("rejects misplaced arguments to every call, before it stores or sends anything", async () => {
+  test("rejects misplaced arguments to every call, before it uses the network", async () => {
     await using wallet = await open();
     const reads = vi.spyOn(ledger, "networkState");
     for (const [name, args] of Object.entries(CHECKED)) {
@@ -129,7 +128,10 @@ describe.each([
       call(wallet, "pay", order, new Headers({ "Idempotency-Key": "1" })),
       /a list or a map/,
     );
-    await expectRefusal(call(wallet, "pay", { ...order, idempotencyKey: "1" }), /in the options/);
+    await expectRefusal(
+      call(wallet, "pay", { ...order, idempotencyKey: "1" }),
+      /`idempotencyKey` in `payee`/,
+    );
     expect(reads).not.toHaveBeenCalled();
     expect((await wallet.payments()).payments).toEqual([]);
   });
@@ -154,23 +156,63 @@ describe.each([
       });
   });
 
-  test("pays a database row once, with one warning about its other columns", async () => {
+  test("stops a payment if its cancellation has a stray field, and sends nothing", async () => {
     await using wallet = await open();
-    const column = `column ${Math.random()}`;
-    const row = {
-      ...order,
-      idempotencyKey: "order-1",
-      memo: "Rent",
-      from: "alice",
-      maxFee: null,
-      token_id: 0,
-      [column]: 1,
-    };
-    await call(wallet, "pay", row, row);
-    await call(wallet, "pay", row, row);
-    expect(await wallet.payment("order-1")).toMatchObject({ amount: MOB });
-    expect(listTransactions(ledger)).toHaveLength(1);
-    expect(vi.mocked(console.warn).mock.calls).toEqual([[expect.stringContaining(column)]]);
+    const mistakes = [
+      (id: string) => [id, { reason: "refund" }],
+      (id: string) => [id, { maxFee: 0.01 }],
+      (id: string) => [{ id, dryRun: true }],
+      (id: string) => [id, {}, "refund"],
+    ];
+    for (const [index, createArguments] of mistakes.entries()) {
+      const { id } = await wallet.prepare(order, { idempotencyKey: `order-${index}` });
+      // An exported transaction can land, so a valid cancellation would send a conflicting one.
+      await wallet.transaction(id);
+      await expectRefusal(call(wallet, "cancel", ...createArguments(id)), /is stopped, but not cancelled$/);
+      expect(await wallet.payment(id)).toMatchObject({ isCancelRequested: true, outcome: "unknown" });
+    }
+    await expectRefusal(call(wallet, "cancel", "unused", { reason: "refund" }), /is stopped/);
+    expect(ledger.proposed).toEqual([]);
+  });
+
+  test("accepts its own results, and a payee that has methods", async () => {
+    await using wallet = await open();
+    const quote = await wallet.quote(order);
+    const payment = await wallet.pay({ to: shop, ...quote }, quote);
+    await payment.confirmed();
+    await wallet.sync();
+    const [entry] = (await wallet.history()).entries;
+    const { value: step } = await wallet.merge({ amount: 7n * MOB, outputs: 1 }).next();
+    for (const result of [payment, entry]) {
+      expect(await call(wallet, "quote", { ...result, to: shop })).toEqual(quote);
+      expect(await call(wallet, "merge", result)).toMatchObject({ done: true });
+    }
+    expect(await call(wallet, "merge", quote)).toMatchObject({ done: true });
+    expect(await call(wallet, "merge", { ...step, amount: MOB })).toMatchObject({ done: true });
+    const shortfall = await wallet.pay({ to: shop, amount: 99n * MOB }).catch((error) => error.data);
+    await expect(call(wallet, "merge", shortfall)).rejects.toMatchObject({ code: "InsufficientFunds" });
+    for (const name of ["submit", "cancel"])
+      for (const copy of [payment, JSON.parse(JSON.stringify(payment))])
+        expect(await call(wallet, name, copy)).toMatchObject({ outcome: "paid" });
+
+    const gift = await wallet.gifts.create("1 MOB", { note: "Thanks" });
+    const amounts = [
+      gift,
+      await wallet.gifts.inspect(gift.code),
+      ...(await payment.receipts()),
+      ...(await payment.outputs()),
+    ];
+    for (const amount of amounts) expect(await call(wallet, "quote", { to: shop, amount })).toEqual(quote);
+    expect(await call(wallet, "gifts.cancel", gift)).toMatchObject({ purpose: "cancelGift" });
+    const offer = await wallet.swaps.offer("1 MOB", "1 eUSD");
+    expect(await call(wallet, "swaps.reserve", offer)).toBeUndefined();
+
+    class Order {
+      readonly to = order.to;
+      readonly amount = order.amount;
+      save() {}
+    }
+    expect(await wallet.quote(new Order())).toEqual(quote);
   });
 
   test("reads a token id from a number or a string, and rejects a symbol", async () => {
@@ -191,29 +233,12 @@ describe.each([
   });
 });
 
-test("the SDK's results are valid payees, goals and amounts", async () => {
+test("submit applies a fee limit", async () => {
   await using wallet = await openWallet({ account, network: ledger });
-  const quote = await wallet.quote(order);
-  const payment = await wallet.pay({ to: shop, ...quote }, quote);
-  await payment.confirmed();
-  const [entry] = (await wallet.history()).entries;
-  for (const result of [payment, entry]) {
-    expect(await call(wallet, "quote", { ...result, to: shop })).toEqual(quote);
-  }
-  expect(await call(wallet, "merge", quote)).toMatchObject({ done: true });
-  expect(await wallet.submit(payment)).toMatchObject({ outcome: "paid" });
-  expect(await wallet.cancel(payment)).toMatchObject({ outcome: "paid" });
-  const gift = await wallet.gifts.create("1 MOB", { note: "Thanks" });
-  expect(await wallet.gifts.create(gift)).toMatchObject({ value: MOB });
-});
-
-test("submit applies a fee limit, and accepts the options that prepared the payment", async () => {
-  await using wallet = await openWallet({ account, network: ledger });
-  const options = { idempotencyKey: "order-1", from: 0n, maxFee: FEE };
-  const payment = await wallet.prepare(order, options);
+  const payment = await wallet.prepare(order);
   await expect(wallet.submit(payment, { maxFee: FEE - 1n })).rejects.toMatchObject({ code: "FeeTooHigh" });
   expect(ledger.proposed).toEqual([]);
-  await (await wallet.submit(payment, options)).confirmed();
+  await (await wallet.submit(payment, { maxFee: FEE })).confirmed();
 });
 
 test("a callback that returns false stops the payment", async () => {
@@ -223,11 +248,18 @@ test("a callback that returns false stops the payment", async () => {
   expect(ledger.proposed).toEqual([]);
 });
 
-test("an amount's token is not ignored under another name", async () => {
+test("an invalid amount's message names its field", async () => {
   await using wallet = await openWallet({ account, network: ledger });
-  const quote = (amount: object) => call(wallet, "quote", { to: shop, amount });
-  await expect(quote({ value: 5n, token_id: "1" })).rejects.toThrow("got `token_id`");
-  expect(await quote({ value: 5n, token_id: "0" })).toMatchObject({ amount: 5n, tokenId: 0n });
+  const amount = "1,5 MOB";
+  await expect(wallet.pay({ to: shop, amount })).rejects.toThrow("invalid amount: ");
+  await expect(wallet.pay(order, { maxFee: amount })).rejects.toThrow("invalid maxFee: ");
+  await expect(wallet.sweep(shop, { reserve: amount })).rejects.toThrow("invalid reserve: ");
+  await expect(wallet.swaps.offer(amount, "1 eUSD")).rejects.toThrow("invalid offerAmount: ");
+  await expect(wallet.swaps.offer("1 MOB", "0 eUSD")).rejects.toThrow(
+    "the requestAmount must be greater than 0",
+  );
+  const request = call(wallet, "paymentRequest", { amount: { value: 5n, token_id: "1" } });
+  await expect(request).rejects.toThrow("`token_id`");
 });
 
 test("an offer for a token that the network lacks reserves nothing", async () => {

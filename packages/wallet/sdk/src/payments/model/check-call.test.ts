@@ -31,18 +31,30 @@ class LimitedRow extends Row {
 }
 
 const REJECTED: readonly (readonly [CallName, readonly unknown[], string])[] = [
-  ["pay", [{ ...order, maxFee: 0.001 }], "pay(payee, options): unknown field `maxFee` in `payee`; pass only { to, amount, tokenId, paymentRequestId }"],
+  [
+    "pay",
+    [{ ...order, maxFee: 0.001 }],
+    "pay(payee, options): unknown field `maxFee` in `payee`; pass only { to, amount, tokenId, paymentRequestId }",
+  ],
   ["pay", [[order, { ...order, label: null }]], "`label` in `payee[1]`"],
   ["pay", [new LimitedRow()], "`maxFee` in `payee`"],
   ["pay", [order, { traceId: 1 }], "`traceId` in `options`; pass only { idempotencyKey, maxFee,"],
   ["pay", [order, { memos: { text: "Rent" } }], "`text` in `options.memos`"],
-  ["pay", [order, { memos: { sender: 1n, redemption: bytes } }], "`options.memos.redemption` cannot be combined"],
+  [
+    "pay",
+    [order, { memos: { sender: 1n, redemption: bytes } }],
+    "`options.memos.redemption` cannot be combined",
+  ],
   ["pay", [{ to, amount: { value: 5n, token_id: "0" } }], "`token_id` in `payee.amount`"],
   ["pay", [order, { maxFee: { value: 5n, currency: "usd" } }], "`currency` in `options.maxFee`"],
   ["pay", [{ to, ...quote, maxFee: 1n }], "field `maxFee`"],
   ["pay", [{ ...order, fee: 1n, total: 2n }], "`fee`, `total`"],
   ["pay", [{ to, ...shortfall }], "`idempotencyKey`"],
-  ["pay", [order, "order-1"], "`options`: got a string, but expected an object such as { idempotencyKey, maxFee }"],
+  [
+    "pay",
+    [order, "order-1"],
+    "`options`: got a string, but expected an object such as { idempotencyKey, maxFee }",
+  ],
   ["pay", [order, 0], "got a number"],
   ["pay", [order, [key]], "got a list or a map"],
   ["pay", [order, Promise.resolve(key)], "needs `await`"],
@@ -116,7 +128,11 @@ const ACCEPTED: readonly (readonly [CallName, readonly unknown[], readonly unkno
   ["pay", [order, { memos: { sender: 1n, redemption: undefined } }], [order, { memos: { sender: 1n } }]],
   ["pay", [order, { memos: { redemption: bytes } }], [order, { memos: { redemption: bytes } }]],
   ["pay", [{ to, ...quote }, quote], [{ to, amount: 5n, tokenId: 0n }, { fee: 1n }]],
-  ["pay", [{ to: address, amount: request }], [{ to: address, amount: { value: 5n, tokenId: 1n } }, undefined]],
+  [
+    "pay",
+    [{ to: address, amount: request }],
+    [{ to: address, amount: { value: 5n, tokenId: 1n } }, undefined],
+  ],
   ["merge", [shortfall], [{ amount: 5n, tokenId: 0n }, undefined]],
   ["discard", ["order-1", 0, ["order-1"]], ["order-1"]],
   ["swaps.reserve", [{ bytes, terms: {} }], [{ bytes }]],
