@@ -137,6 +137,14 @@ test("a cancelled payment of a request declines it, even if that message is dela
   await poll(() => bob.listStatuses()).toEqual(["declined"]);
 });
 
+test("a cancellation with a stray field stops the payment, and sends nothing", async () => {
+  await payInVain(alice);
+  const [pending] = await alice.listBubbles();
+  await expect(Reflect.apply(pending!.actions.cancel!, undefined, [{ maxFee: 1n }])).rejects.toThrow("cancel()");
+  expect(alice.wallet.openPayments.filter(({ cancels }) => cancels !== undefined)).toEqual([]);
+  expect((await alice.wallet.payments()).payments).toMatchObject([{ isCancelRequested: true }]);
+});
+
 test("a cancellation that cannot be sent keeps the draft, because the payment can still land", async () => {
   await payInVain(alice);
   const [pending] = await alice.listBubbles();

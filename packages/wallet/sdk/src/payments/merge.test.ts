@@ -21,7 +21,7 @@ test("merging reports the cost of each step, and makes the amount payable in one
   const goal = { ...invoice, amount: 6n * MOB };
   expect(await wallet.quote(goal)).toMatchObject({ merges: 2, total: 6n * MOB + 3n * FEE });
   const steps: MergeStep[] = [];
-  for await (const step of wallet.merge(goal, QUICKLY)) {
+  for await (const step of wallet.merge({ amount: goal.amount }, QUICKLY)) {
     steps.push(step);
     await step.approve();
   }
@@ -38,17 +38,17 @@ test("merges only approved steps, and resumes an approved step after a crash", a
   const ledger = fragmented();
   const store = memoryStore();
   const first = await walletOf(alice, ledger, store);
-  for await (const step of first.merge(invoice)) expect(step.stepsLeft).toBe(1);
+  for await (const step of first.merge({ amount: invoice.amount })) expect(step.stepsLeft).toBe(1);
   expect(ledger.proposed).toEqual([]);
   ledger.fates.push("forgotten");
-  for await (const step of first.merge(invoice)) {
+  for await (const step of first.merge({ amount: invoice.amount })) {
     await step.approve();
     break;
   }
   await first.close();
   await using second = await walletOf(alice, ledger, store);
   const steps: MergeStep[] = [];
-  for await (const step of second.merge(invoice, QUICKLY)) steps.push(step);
+  for await (const step of second.merge({ amount: invoice.amount }, QUICKLY)) steps.push(step);
   expect(steps).toEqual([]);
   expect((await second.quote(invoice)).merges).toBe(0);
   expect(second.snapshot.balance().total).toBe(8n * MOB - FEE);

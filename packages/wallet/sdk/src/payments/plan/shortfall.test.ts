@@ -18,7 +18,7 @@ test.each(["a node", "the application"])("reports the lag if %s knows of more bl
   const data = { blocksBehind: 3n };
   for (const spend of [
     () => wallet.swaps.offer(MOB, { value: 1n, tokenId: 1n }),
-    () => wallet.merge(invoice).next(),
+    () => wallet.merge({ amount: invoice.amount }).next(),
     () => wallet.quote(invoice),
     () => wallet.pay(invoice),
   ]) {
