@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet } from "@mobilecoin-ts/devnet";
-import { type OpenWallet, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import { memoryStore, type OpenWallet, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { readSiteSettings } from "../../apps/cli/src/commands/fog/site/read-settings.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { selfSigned } from "../../packages/node/service/src/testing/self-signed.ts";
@@ -44,7 +44,7 @@ export async function startFundedHost(resources: AsyncDisposableStack) {
 
   const network = parseNetwork(readFileSync(site.files.wallets, "utf8"));
   const account = AccountKey.random(undefined, network.fog);
-  await using wallet = await openWallet({ account, network });
+  await using wallet = await openWallet({ account, network, store: memoryStore() });
   await run(
     `send --from devnet-0 --to ${wallet.address} --amount 1 --yes --network fog/wallets.json --data-dir devnet`,
   );

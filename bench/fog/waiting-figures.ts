@@ -1,7 +1,7 @@
 import { fork } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { readPrivateMemory, sum } from "../../testkit/runs/process-tree.ts";
 import type { Figure } from "./figure.ts";
 import { startFundedHost, waitForFunds } from "./host-setup.ts";
@@ -35,8 +35,12 @@ export async function waitingFigures(protocol: "http" | "grpc", wallets: number)
   // A process that frees its startup garbage must not hide the growth of another.
   const growth = sum(readHostMemory().map((bytes, i) => Math.max(bytes - before[i]!, 0)));
 
-  await using payer = await openWallet({ account, network });
-  await using recipient = await openWallet({ account: AccountKey.random(undefined, network.fog), network });
+  await using payer = await openWallet({ account, network, store: memoryStore() });
+  await using recipient = await openWallet({
+    account: AccountKey.random(undefined, network.fog),
+    network,
+    store: memoryStore(),
+  });
   const paidAt = Date.now();
   await (await payer.pay({ to: recipient.address, amount: 1n })).confirmed();
   await waitForFunds(recipient);

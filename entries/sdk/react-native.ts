@@ -21,6 +21,7 @@ export {
   LOCAL_NETWORK,
   type MergeStep,
   mainnet,
+  memoryStore,
   type NativeWallet,
   type NativeWalletOptions,
   type Network,

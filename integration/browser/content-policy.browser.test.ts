@@ -63,8 +63,8 @@ describe("a wallet under a Content Security Policy", () => {
     return await page.evaluate(`(async () => {
       try {
         ${setup}
-        const { localNetwork, openWallet } = await import("/${entry}.js");
-        const wallet = await openWallet({ network: ${network}, account: "${generateMnemonic()}" });
+        const { localNetwork, memoryStore, openWallet } = await import("/${entry}.js");
+        const wallet = await openWallet({ network: ${network}, account: "${generateMnemonic()}", store: memoryStore() });
         await wallet.sync();
         return "synced";
       } catch (error) {

@@ -11,7 +11,7 @@ import {
   nodeLedgerFolder,
 } from "@mobilecoin-ts/devnet";
 import { startReport } from "@mobilecoin-ts/fog-site/internal";
-import { httpTransport, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
+import { httpTransport, localNetwork, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { runWords } from "../../apps/cli/src/program.ts";
@@ -204,6 +204,7 @@ describe("accounts with Fog", () => {
       account,
       network,
       connect: { transport: (uri) => counter.wrap(httpTransport(uri)), detectReverts: false },
+      store: memoryStore(),
     });
     expect((await counter.count(() => wallet.sync())).trips).toHaveLength(4);
     // This command returns once Fog has the new block.

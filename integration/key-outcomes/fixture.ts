@@ -72,6 +72,7 @@ export class Fixture {
   #connect(): LedgerAccess {
     const { ledger } = this;
     return {
+      isDevnet: true,
       networkState: () => ledger.networkState(),
       blocks: (from, to) => ledger.blocks(from, to),
       provenTxOuts: (indices) => ledger.provenTxOuts(indices),

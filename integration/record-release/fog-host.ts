@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
-import { connectNetwork, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import { connectNetwork, memoryStore, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { z } from "zod";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
@@ -30,7 +30,7 @@ export async function openFogUser(host: string, mnemonic: string, resources: Asy
     (opened) => opened.close(),
   );
   const account = AccountKey.fromMnemonic(mnemonic, 0, description.fog);
-  return resources.use(await openWallet({ account, network }));
+  return resources.use(await openWallet({ account, network, store: memoryStore() }));
 }
 
 /**

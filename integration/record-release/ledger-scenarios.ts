@@ -9,6 +9,7 @@ import { AccountKey, burnAddress, encodePrintable, type PublicAddress } from "@m
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import {
+  memoryStore,
   type OpenWallet,
   openWallet,
   type Payee,
@@ -119,7 +120,11 @@ function cancelPayment(options: PayOptions) {
     return `${error.code}: ${error.data.outcome}`;
   };
   return async (ledger: MemoryLedger) => {
-    await using wallet = await openWallet({ account: payer, network: loseFirstTransaction(ledger) });
+    await using wallet = await openWallet({
+      account: payer,
+      network: loseFirstTransaction(ledger),
+      store: memoryStore(),
+    });
     const payment = await wallet.pay(TO_ANN, { ...options, ...QUICKLY }).catch(describeRejection);
     if (typeof payment === "string") return payment;
     await wallet.cancel(payment, QUICKLY);

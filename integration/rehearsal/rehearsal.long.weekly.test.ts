@@ -2,7 +2,7 @@
 import { mkdtempSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
-import { openWallet, planScan } from "@mobilecoin-ts/sdk";
+import { memoryStore, openWallet, planScan } from "@mobilecoin-ts/sdk";
 import { simulatedLedgerDevice } from "@mobilecoin-ts/sdk/ledger-device/testing";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
@@ -80,14 +80,18 @@ describe(`a rehearsal with ${BLOCKS} blocks`, { timeout }, () => {
     expect(received(payee)).toEqual([AMOUNT]);
     // A payment with an idempotency key has an additional output without value.
     expect(received(payer).filter((value) => value > 0n)).toEqual([FUNDS, FUNDS - AMOUNT - FEE]);
-    await using wallet = await openWallet({ network: rehearsal.signalNetwork, account: payee });
+    await using wallet = await openWallet({
+      network: rehearsal.signalNetwork,
+      account: payee,
+      store: memoryStore(),
+    });
     await expect.poll(async () => (await wallet.sync()).balance().total).toBe(AMOUNT);
   }
 
   /** Opens the payer's wallet, and waits until Fog has delivered the newest block. */
   async function openSyncedWallet() {
     const { network, devnet } = rehearsal;
-    const wallet = await openWallet({ network, account: phrase });
+    const wallet = await openWallet({ network, account: phrase, store: memoryStore() });
     await expect
       .poll(async () => (await wallet.sync()).blockCount, { interval: 1000 })
       .toBe(devnet.store.blockCount());

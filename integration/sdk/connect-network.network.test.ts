@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { connectNetwork, openWallet } from "@mobilecoin-ts/sdk";
+import { connectNetwork, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport, requestChecks, startServer, tokenAuthenticator } from "@mobilecoin-ts/service";
 import { authToken } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
@@ -41,7 +41,7 @@ test("a wallet pays over plain HTTP and gRPC through a server that requires cred
         credentials,
         ...(transport === undefined ? {} : { transport: (uri) => transport(uri) }),
       });
-      await using wallet = await openWallet({ account, network: connection });
+      await using wallet = await openWallet({ account, network: connection, store: memoryStore() });
       await wallet.sync();
       await services.restart();
       await (await wallet.pay({ to: account.subaddress(5n), amount: MOB / 2n })).confirmed({

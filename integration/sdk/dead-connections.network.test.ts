@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { httpTransport, openWallet } from "@mobilecoin-ts/sdk";
+import { httpTransport, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport, startServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { expect, test } from "vitest";
@@ -19,7 +19,7 @@ test.concurrent.for([
   const account = AccountKey.random(undefined, memory.reports.fogAt("insecure-fog://127.0.0.1:4"));
   const network = networkOf(memory, new Map([[relay.port, services]]));
   memory.fund(account.defaultSubaddress, [1n]);
-  await using wallet = await openWallet({ account, network, connect });
+  await using wallet = await openWallet({ account, network, connect, store: memoryStore() });
   await wallet.sync();
 
   relay.silence();

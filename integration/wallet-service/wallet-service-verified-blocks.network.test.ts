@@ -200,6 +200,7 @@ test("a forged record in a real Fog database is a deposit only without verified 
     propose: network.propose.bind(network),
   };
   const fog = new FogNetwork({
+    isDevnet: true,
     ...connection,
     consensus: nodes,
     reports: { resolverFor: network.fogResolver.bind(network) },

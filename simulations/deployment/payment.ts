@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { readAttestationRoot } from "@mobilecoin-ts/attestation/files";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import { memoryStore, type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { z } from "zod";
 import { connectPhone, PHONE_PROTOCOLS } from "../../packages/devnet/src/testing/connect-phone.ts";
@@ -69,8 +69,12 @@ export class Payments {
     amount: bigint,
     recipientNetwork = this.#network(),
   ): Promise<void> {
-    await using sender = await openWallet(from);
-    await using recipient = await openWallet({ network: recipientNetwork, account: to });
+    await using sender = await openWallet({ ...from, store: memoryStore() });
+    await using recipient = await openWallet({
+      network: recipientNetwork,
+      account: to,
+      store: memoryStore(),
+    });
     const idempotencyKey = crypto.randomUUID();
     await this.#sandbox.eventually(() => sender.pay({ to: recipient.address, amount }, { idempotencyKey }));
     this.#sandbox.progress("sent a payment");

@@ -88,6 +88,7 @@ export class HonestWallet implements Overheard {
       chainId: DEVNET_CHAIN_ID,
     });
     const ledger: LedgerAccess = {
+      isDevnet: true,
       networkState: () => access.networkState(),
       blocks: (from, to) => access.blocks(from, to),
       provenTxOuts: (indices) => access.provenTxOuts(indices),

@@ -1,6 +1,6 @@
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { type Network, openWallet } from "@mobilecoin-ts/sdk";
+import { memoryStore, type Network, openWallet } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
 import type { FogDeployment } from "./fog-deployment.ts";
@@ -25,7 +25,9 @@ export class WalletOracle implements AsyncDisposable {
   static async open({ network, treasury }: FogDeployment): Promise<WalletOracle> {
     await using resources = new AsyncDisposableStack();
     const ledger = resources.use(connectLedger(treasury.ledger, network));
-    const wallet = resources.use(await openWallet({ network: ledger, account: treasury.mnemonic }));
+    const wallet = resources.use(
+      await openWallet({ network: ledger, account: treasury.mnemonic, store: memoryStore() }),
+    );
     return new WalletOracle(network, wallet, resources.move());
   }
 
@@ -39,7 +41,11 @@ export class WalletOracle implements AsyncDisposable {
    * before `signal` aborted, or undefined if users are not affected.
    */
   async findFailure(signal: AbortSignal): Promise<string | undefined> {
-    await using user = await openWallet({ network: this.#network, account: generateMnemonic() });
+    await using user = await openWallet({
+      network: this.#network,
+      account: generateMnemonic(),
+      store: memoryStore(),
+    });
     let step = "pay a Fog user";
     try {
       await pay(this.#treasury, user, 3n * MOB, signal);

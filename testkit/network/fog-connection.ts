@@ -17,6 +17,7 @@ interface Servers extends Pick<FogNetworkOptions, "queryView" | "reports"> {
 export function connectToFog(servers: Servers, call: Step, clock: Clock): FogNetwork {
   const { checkKeyImages, getOutputs, transport } = servers.ledgerService.services;
   return new FogNetwork({
+    isDevnet: true,
     queryView: (...request) => call(() => servers.queryView(...request)),
     fogLedger: new LedgerClient({
       checkKeyImages: (...request) => call(() => checkKeyImages(...request)),

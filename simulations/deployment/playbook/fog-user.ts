@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { DEVNET_TEST_PHRASE } from "@mobilecoin-ts/devnet/access";
-import { type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import { memoryStore, type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import type { Site } from "./site.ts";
@@ -27,8 +27,16 @@ export class FogUser {
   /** Pays the user from a funded account, and waits until Fog has found every payment so far. */
   async receive(count: number): Promise<void> {
     await using ledger = connectLedger(this.#site.network.ledger, this.#network);
-    await using sender = await openWallet({ network: ledger, account: DEVNET_TEST_PHRASE });
-    await using recipient = await openWallet({ network: this.#network, account: this.#account });
+    await using sender = await openWallet({
+      network: ledger,
+      account: DEVNET_TEST_PHRASE,
+      store: memoryStore(),
+    });
+    await using recipient = await openWallet({
+      network: this.#network,
+      account: this.#account,
+      store: memoryStore(),
+    });
     for (let i = 0; i < count; i++) {
       // Each amount is another power of two, so the balance shows which payments were found.
       const amount = MOB << this.#paymentCount++;
@@ -48,8 +56,12 @@ export class FogUser {
   async spend(): Promise<void> {
     const account = generateMnemonic();
     const amount = this.#balance - MOB / 2n;
-    await using sender = await openWallet({ network: this.#network, account: this.#account });
-    await using recipient = await openWallet({ network: this.#network, account });
+    await using sender = await openWallet({
+      network: this.#network,
+      account: this.#account,
+      store: memoryStore(),
+    });
+    await using recipient = await openWallet({ network: this.#network, account, store: memoryStore() });
     const idempotencyKey = crypto.randomUUID();
     await this.#sandbox.eventually(() => sender.pay({ to: recipient.address, amount }, { idempotencyKey }));
     await this.#waitForBalance(account, amount);
@@ -58,7 +70,7 @@ export class FogUser {
   #waitForBalance(account: string, expected: bigint): Promise<void> {
     const network = this.#network;
     return this.#sandbox.eventually(async () => {
-      await using wallet = await openWallet({ network, account });
+      await using wallet = await openWallet({ network, account, store: memoryStore() });
       const { total } = (await wallet.sync()).balance();
       assert.equal(total, expected, `expected a balance of ${expected} picoMOB, got ${total}`);
     });

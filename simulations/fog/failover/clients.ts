@@ -31,6 +31,7 @@ export class Clients {
       minimumFees: new Map([[0n, 400_000_000n]]),
     });
     const ledger = new FogNetwork({
+      isDevnet: true,
       ...fog.wallet,
       consensus: { propose: rejectPayment, lastBlockInfo },
       reports: { resolverFor: rejectPayment },

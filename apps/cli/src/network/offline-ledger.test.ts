@@ -5,7 +5,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { sampleChain } from "@mobilecoin-ts/ledger/testing";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { prepareBlock } from "@mobilecoin-ts/ledger-store/internal";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { expect, onTestFinished, test } from "vitest";
 import { OfflineLedger } from "./offline-ledger.ts";
 
@@ -18,7 +18,7 @@ test("a reader is behind until the downloaded blocks are indexed", async () => {
   await store.appendPrepared(chain.slice(1).map(prepareBlock), () => {}, undefined, true);
   const network = new OfflineLedger(directory);
   try {
-    await using wallet = await openWallet({ account: AccountKey.random(), network });
+    await using wallet = await openWallet({ account: AccountKey.random(), network, store: memoryStore() });
     expect((await network.networkState()).blockCount).toBe(6n);
     expect((await wallet.sync()).freshness).toMatchObject({ ledger: 1n, behind: 5n, isLagging: true });
     await store.deferred.publish();

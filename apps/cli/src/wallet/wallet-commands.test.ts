@@ -14,6 +14,7 @@ import { removeWalletStores } from "./wallet-stores.ts";
 const PHRASE =
   "abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon abandon about";
 const emptyLedger: LedgerAccess = {
+  isDevnet: true,
   networkState: async () => ({
     blockCount: 0n,
     txOutCount: 0n,

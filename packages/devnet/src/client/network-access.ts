@@ -43,6 +43,8 @@ interface Node {
  * transactions to a node's enclave over an attested channel.
  */
 export class NetworkAccess extends StoreAccess implements AsyncDisposable {
+  /** @internal */
+  readonly isDevnet = true;
   readonly #nodes: readonly Node[];
   readonly #dataDir: string;
   readonly #root: AttestationRoot;

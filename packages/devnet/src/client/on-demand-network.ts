@@ -36,6 +36,8 @@ const MAX_RETRIES = 3;
  * process that hosts the network. If no process hosts it, the first proposal starts the network in this process.
  */
 export class OnDemandNetwork implements LedgerAccess {
+  /** @internal */
+  readonly isDevnet = true;
   readonly scanThreads = nodeThreads();
   readonly #dataDir: string;
   /** The ledger to read from. The promise is pending while the ledger is being replaced. */

@@ -86,6 +86,7 @@ export function fogAccessOf(
   return new FogNetwork({
     ...services,
     onProblem,
+    isDevnet: network.isDevnet,
     revertibleBlockCount: network.revertibleBlockCount,
     consensus: {
       propose: (tx, options) => network.propose(tx, options),

@@ -2,7 +2,13 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import type { Amount } from "@mobilecoin-ts/sdk";
-import { formatAmount, LOCAL_NETWORK, parseAmount, SdkError } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  checkOptions,
+  formatAmount,
+  LOCAL_NETWORK,
+  parseAmount,
+  SdkError,
+} from "@mobilecoin-ts/sdk/internal/values";
 
 /** The faucet responds only after its payment is in a block, and may have to mint the token first. */
 const TIMEOUT_MS = 120_000;
@@ -36,8 +42,13 @@ export interface TestFundsOptions {
  */
 export async function requestTestFunds(
   to: PublicAddress | string,
-  { amount = "100 MOB", url = LOCAL_NETWORK, signal }: TestFundsOptions = {},
+  options: TestFundsOptions = {},
 ): Promise<void> {
+  const {
+    amount = "100 MOB",
+    url = LOCAL_NETWORK,
+    signal,
+  } = checkOptions("requestTestFunds", options, { amount: "custom", url: "string", signal: "signal" });
   const address = String(to);
   if (address === "[object Object]")
     throw new SdkError(

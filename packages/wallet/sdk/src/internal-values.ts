@@ -2,6 +2,7 @@
 export { formatAmount, formatAmountParts } from "./amounts.ts";
 export { MAX_MESSAGE_LENGTH, MAX_NOTE_LENGTH, MAX_USER_LENGTH } from "./chat/limits.ts";
 export type * from "./chat/model.ts";
+export { checkOptions, type OptionTypes } from "./check-options.ts";
 export { SdkError } from "./error.ts";
 export { describeError } from "./failures/describe-error.ts";
 export { findFailureReason, type SdkFailureReason } from "./failures/failure-reason.ts";

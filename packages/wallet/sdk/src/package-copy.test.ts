@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { connectNetwork } from "./connect/connect-network.ts";
 import { testnet } from "./network/testnet.ts";
 import { localSigner } from "./signing/transaction-signer.ts";
+import { memoryStore } from "./store/memory-store.ts";
 import { MemoryLedger } from "./testing/memory-ledger.ts";
 import { MOB } from "./testing/people.ts";
 import { openWallet } from "./wallet/open-wallet.ts";
@@ -34,6 +35,7 @@ describe("a proxy that binds methods", () => {
     await using wallet = await openWallet({
       account: generateMnemonic(),
       network: trace(connection, methods),
+      store: memoryStore(),
     });
     expect(wallet.snapshot.balance().total).toBe(0n);
     expect(methods).toContain("openAccount");

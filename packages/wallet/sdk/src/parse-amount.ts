@@ -8,6 +8,7 @@ import {
   findUnit,
   getDefaultUnit,
   normalize,
+  requireTokenSource,
   STANDARD_TOKENS,
   type TokenSource,
 } from "./tokens.ts";
@@ -49,6 +50,7 @@ export function parseAmount(
 ): Amount {
   const [expected, network] =
     typeof tokenOrNetwork === "object" ? [undefined, tokenOrNetwork] : [tokenOrNetwork, undefined];
+  requireTokenSource("parseAmount", network);
   const tokenId = expected === undefined ? findNamedToken(text, network) : readTokenId(expected);
   if (tokenId !== undefined) return { value: parseTokenAmount(text, tokenId, network), tokenId };
   throw new SdkError(
@@ -101,6 +103,7 @@ export function parseTokenAmount(
     readonly tokens?: readonly Token[] | undefined;
   },
 ): bigint {
+  requireTokenSource("parseTokenAmount", network);
   const formatError = (reason: string) => new SdkError("AmountFormat", `"${text.slice(0, 50)}" ${reason}`);
   const id = readTokenId(tokenId);
   const { number, name } = splitAmount(text);

@@ -2,6 +2,8 @@
  * A network's token list only adds symbols. It cannot change MOB, eUSD or the unit of a number without a symbol, so an
  * amount that is valid without a list has the same value with every list.
  */
+
+import { isObject, requireKnownFields } from "./known-fields.ts";
 import type { Token } from "./network/network.ts";
 
 /** A network or a connection, if there is one. */
@@ -58,4 +60,10 @@ export function normalize(text: string): string {
     .replace(/\P{No}+/gu, (part) => part.normalize("NFKC"))
     .replace(/\p{Cf}/gu, "")
     .trim();
+}
+
+/** @throws TypeError unless the value is omitted, a network description, a connection or an object such as `{ tokens }`. */
+export function requireTokenSource(call: string, source: unknown): void {
+  const isNetwork = isObject(source) && ("tokens" in source || "networkState" in source);
+  if (!isNetwork) requireKnownFields(call, source ?? undefined, "the network", ["tokens"]);
 }

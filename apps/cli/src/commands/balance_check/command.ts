@@ -29,13 +29,17 @@ export function addBalanceCheckCommand(program: Command, { terminal }: CommandCo
     .addOption(required("--view-uri <uri>", "Fog view", "MC_VIEW_URI").argParser(uriOf("fogView")))
     .addOption(networkOption())
     .action(async (options: BalanceOptions) => {
-      const { openWallet } = await import("@mobilecoin-ts/sdk");
+      const { memoryStore, openWallet } = await import("@mobilecoin-ts/sdk");
       const network = {
         ...(await trustedNetwork(options)),
         fogView: [options.viewUri.href],
         fogLedger: [options.ledgerUri.href],
       };
-      await using wallet = await openWallet({ network, account: readAccount(options.keyfile) });
+      await using wallet = await openWallet({
+        network,
+        account: readAccount(options.keyfile),
+        store: memoryStore(),
+      });
       for (;;) {
         const snapshot = await wallet.sync();
         printLine(terminal, describe(snapshot));

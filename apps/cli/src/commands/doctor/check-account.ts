@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import type { ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import type { Findings } from "./findings.ts";
 import { type CheckedServer, type NetworkCheck, runStep, skipStep } from "./network-step.ts";
@@ -39,6 +39,7 @@ export async function checkAccount(
         network,
         account,
         connect: { transport, detectReverts: false },
+        store: memoryStore(),
       });
       return (await wallet.sync({ signal: step.signal })).blockCount;
     },

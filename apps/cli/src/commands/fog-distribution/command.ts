@@ -149,9 +149,14 @@ class Distribution {
   }
 
   async #transferOutputs(account: AccountKey, signal: AbortSignal): Promise<void> {
-    const { openWallet } = await import("@mobilecoin-ts/sdk");
+    const { memoryStore, openWallet } = await import("@mobilecoin-ts/sdk");
     const { numTxToSend, tombstoneBlock: tombstoneDistance, addTxDelayMs, dryRun } = this.#options;
-    await using wallet = await openWallet({ network: this.#ledger, account, tombstoneDistance });
+    await using wallet = await openWallet({
+      network: this.#ledger,
+      account,
+      tombstoneDistance,
+      store: memoryStore(),
+    });
     const outputs = (await wallet.sync({ signal })).outputs.filter(({ spentIn }) => spentIn === undefined);
     const { minimumFees } = await this.#ledger.networkState();
     for (const { txOut, amount } of outputs.slice(0, numTxToSend < 0 ? undefined : numTxToSend)) {

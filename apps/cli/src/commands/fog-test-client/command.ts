@@ -214,12 +214,12 @@ class Probe {
 
   /** Sends the test payments. @throws CliError for the first failed payment, unless `--continuous` is set */
   async run(accounts: readonly AccountKey[], signal: AbortSignal): Promise<void> {
-    const { openWallet } = await import("@mobilecoin-ts/sdk");
+    const { memoryStore, openWallet } = await import("@mobilecoin-ts/sdk");
     const { continuous = false, numTransactions, transferPeriod, tokenIds } = this.#options;
     await using wallets = new AsyncDisposableStack();
     const clients: OpenWallet[] = [];
     for (const account of accounts)
-      clients.push(wallets.use(await openWallet({ network: this.#network, account })));
+      clients.push(wallets.use(await openWallet({ network: this.#network, account, store: memoryStore() })));
     let last: Tx | undefined;
     for (let i = 0; (continuous || i < numTransactions) && !signal.aborted; i++) {
       const [from, to] = [clients[i % clients.length]!, clients[(i + 1) % clients.length]!];

@@ -1,5 +1,5 @@
 import type { GiftStatus, Network } from "@mobilecoin-ts/sdk";
-import { openWallet, type PageWallet, type PageWalletOptions } from "@mobilecoin-ts/sdk/worker";
+import { memoryStore, openWallet, type PageWallet, type PageWalletOptions } from "@mobilecoin-ts/sdk/worker";
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { createConnectOptions } from "../../network/connect-options.ts";
 import { understand } from "../../recipients/payee.ts";
@@ -36,5 +36,10 @@ export function openTemporaryWallet(
   options: Pick<PageWalletOptions, "worker"> & { readonly network: Network },
 ): Promise<PageWallet> {
   const account = { entropy: crypto.getRandomValues(new Uint8Array(32)) };
-  return openWallet({ ...options, account, connect: createConnectOptions(options.network) });
+  return openWallet({
+    ...options,
+    account,
+    connect: createConnectOptions(options.network),
+    store: memoryStore(),
+  });
 }

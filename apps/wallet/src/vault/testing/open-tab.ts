@@ -3,6 +3,7 @@ import { PageVault } from "../page-vault.ts";
 import { serveVault } from "../worker/serve-vault.ts";
 
 const emptyLedger: LedgerAccess = {
+  isDevnet: true,
   networkState: async () => ({ blockCount: 0n, txOutCount: 0n, blockVersion: 4, minimumFees: new Map() }),
   blocks: async function* () {},
   provenTxOuts: async () => [],

@@ -49,11 +49,11 @@ async function onDevice<T>(
   options: Partial<DeviceAccount> & { readonly signal?: AbortSignal | undefined },
   call: (signer: LedgerSigner, signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  const { signal: caller, ...identity } = options;
+  const { signal: caller, account, accountIndex = 0 } = options;
   // The result stays in the worker instead of passing through the page.
   const result = Promise.withResolvers<T>();
   await gate(kind, async ({ connect, onStatus, signal }) => {
-    const signer = ledgerSigner({ ...identity, connect, onStatus });
+    const signer = ledgerSigner({ account, accountIndex, connect, onStatus });
     try {
       result.resolve(await call(signer, AbortSignal.any([signal, caller ?? signal])));
     } finally {

@@ -82,6 +82,10 @@ function vaultCalls(
   setDeviceGate: (gate: DeviceGate) => void,
 ) {
   const userData = new UserData(lock);
+  const selectConnection = (network: Network) => ({
+    network: wallets?.network ?? network,
+    connect: wallets?.connect ?? {},
+  });
   return {
     exists: () => lock.exists(),
     create: (password: string) => lock.create(password),
@@ -129,10 +133,10 @@ function vaultCalls(
     setDeviceGate,
     addAccount: (account: NewAccount) => accounts.add(account),
     planScan: (network: Network, since: string, signal: AbortSignal) =>
-      planScan({ network, ...wallets, since, signal }),
+      planScan({ ...selectConnection(network), since, signal }),
     setScanStart: (id: string, start: ScanStart) => accounts.setScanStart(id, start),
     listRestorableOutputs: async (id: string, network: Network) =>
-      listRestorableOutputs({ network, ...wallets, account: await accounts.walletAccount(id) }),
+      listRestorableOutputs({ ...selectConnection(network), account: await accounts.walletAccount(id) }),
     renameAccount: (id: string, name: string) => accounts.rename(id, name),
     removeAccount: async (id: string, password: string) => {
       await lock.confirm(password);

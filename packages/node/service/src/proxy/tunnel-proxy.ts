@@ -18,12 +18,14 @@ import { openTunnel, type ProxyAddress, parseProxyUrl } from "./tunnel.ts";
  * @example
  * ```ts
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { fileStore } from "mobilecoin-ts/sdk/files";
  * import { createProxy } from "mobilecoin-ts/sdk/proxy";
  *
  * declare const mnemonic: string; // The recovery phrase.
  *
  * const proxy = createProxy("socks5://127.0.0.1:9050");
- * await using wallet = await openWallet({ network: testnet, account: mnemonic, connect: { proxy } });
+ * const store = fileStore("./wallet");
+ * await using wallet = await openWallet({ network: testnet, account: mnemonic, store, connect: { proxy } });
  * ```
  */
 export function createProxy(url: string): ConnectionProxy {

@@ -5,7 +5,14 @@
 
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { OpenWallet } from "@mobilecoin-ts/sdk";
-import { type ChatIdentity, INTERNALS, MAX_USER_LENGTH, SdkError } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  type ChatIdentity,
+  checkOptions,
+  INTERNALS,
+  MAX_USER_LENGTH,
+  type OptionTypes,
+  SdkError,
+} from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { type Topic, type Watch, watchChanges } from "../flow/change-feed.ts";
 import type { FlowWallet } from "../flow/flow-wallet.ts";
@@ -27,6 +34,8 @@ interface ChatOptions {
    */
   readonly send: (conversationId: string, text: string) => Promise<unknown> | unknown;
 }
+
+export const CHAT_OPTIONS: OptionTypes<ChatOptions> = { domain: "custom", user: "custom", send: "custom" };
 
 /**
  * Adds payments to a messenger, whose app only transports strings and authenticates their authors.
@@ -55,7 +64,7 @@ interface ChatOptions {
 export function openChat(wallet: OpenWallet | PageWallet, options: ChatOptions): Chat {
   if (typeof wallet?.[INTERNALS] !== "object")
     throw new TypeError("expected an open wallet as the first argument; await the result of openWallet");
-  const { domain, user, send } = options ?? {};
+  const { domain, user, send } = checkOptions("openChat", options, CHAT_OPTIONS);
   const isName = (value: unknown) =>
     typeof value === "string" && value !== "" && value.length <= MAX_USER_LENGTH;
   if (!isName(domain) || !isName(user) || typeof send !== "function")

@@ -1,3 +1,4 @@
+import { checkOptions } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
 import { getFeed } from "../flow/wallet-feed.ts";
@@ -42,8 +43,9 @@ export interface UseBalanceResult {
  */
 export function useBalance(
   wallet: PageWallet | undefined,
-  { tokenId }: UseBalanceOptions = {},
+  options: UseBalanceOptions = {},
 ): UseBalanceResult {
+  const { tokenId } = checkOptions("useBalance", options, { tokenId: "custom" });
   useCancellations(wallet);
   const { snapshot, hasSynced, error } = useStore(wallet && getFeed(wallet)) ?? {};
   const balance = useMemo(

@@ -1,5 +1,6 @@
+import { checkOptions } from "@mobilecoin-ts/sdk/internal/values";
 import { useEffect, useMemo, useState } from "react";
-import { openChat } from "../chat/open-chat.ts";
+import { CHAT_OPTIONS, openChat } from "../chat/open-chat.ts";
 import type { Chat } from "../chat/types.ts";
 
 /**
@@ -25,8 +26,9 @@ import type { Chat } from "../chat/types.ts";
  */
 export function useChat(
   wallet: Parameters<typeof openChat>[0] | undefined,
-  { domain, user, send }: Parameters<typeof openChat>[1],
+  options: Parameters<typeof openChat>[1],
 ): Chat | undefined {
+  const { domain, user, send } = checkOptions("useChat", options, CHAT_OPTIONS);
   // Each chat has its own object, so that a closing chat never calls the next user's `send`.
   const current = useMemo(() => ({ wallet, domain, user, send }), [wallet, domain, user]);
   useEffect(() => {
@@ -37,7 +39,8 @@ export function useChat(
   useEffect(() => {
     if (!current.wallet) return;
     const chat = openChat(current.wallet, {
-      ...current,
+      domain: current.domain,
+      user: current.user,
       send: current.send && ((id, text) => current.send(id, text)),
     });
     setOpened({ source: current, chat });

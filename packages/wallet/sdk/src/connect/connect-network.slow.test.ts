@@ -7,6 +7,7 @@ import { SdkError } from "../error.ts";
 import { fogKeysFor } from "../network/fog-keys.ts";
 import { refusalOf } from "../network/http/http-response.ts";
 import { parseViewKeys } from "../signing/view-keys.ts";
+import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
@@ -142,7 +143,7 @@ describe("the check of Fog ledger's output count", () => {
 describe("a network connection", () => {
   test("supports a wallet, and uses the same server for as long as it responds", async () => {
     await using connection = connect();
-    await using wallet = await openWallet({ account, network: connection });
+    await using wallet = await openWallet({ account, network: connection, store: memoryStore() });
     await wallet.sync();
     expect(wallet.snapshot.balance().total).toBe(12n * MOB);
     const payment = await wallet.pay({ to: account.subaddress(5n), amount: MOB / 2n });
@@ -203,8 +204,12 @@ describe("a network connection", () => {
     };
     const transport = () => createRouterTransport(first.routes, { transport: { interceptors: [counting] } });
     await using network = connect({ transport }, [first]);
-    await using wallet = await openWallet({ account, network });
-    await using watching = await openWallet({ account: parseViewKeys(wallet.viewKeysFile()), network });
+    await using wallet = await openWallet({ account, network, store: memoryStore() });
+    await using watching = await openWallet({
+      account: parseViewKeys(wallet.viewKeysFile()),
+      network,
+      store: memoryStore(),
+    });
     for (const one of [wallet, watching]) {
       await one.sync();
       bytes = 0;
@@ -392,7 +397,7 @@ describe("a network connection", () => {
 
     test("rejects every service and Fog report, and names the clock", async () => {
       await using connection = connect();
-      await using wallet = await openWallet({ account, network: connection });
+      await using wallet = await openWallet({ account, network: connection, store: memoryStore() });
       setClock();
       const calls = [
         ["AttestationRefused", () => connection.propose(tx)],

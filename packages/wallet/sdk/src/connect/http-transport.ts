@@ -11,6 +11,7 @@ import { runUnaryCall } from "@connectrpc/connect/protocol";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { ConnectionProxy } from "@mobilecoin-ts/runtime/internal";
 import { basicAuthorization, relayPath, type ServiceUri } from "@mobilecoin-ts/wire";
+import { checkOptions } from "../check-options.ts";
 import { neverConnected } from "../network/call-failure.ts";
 import { HttpRequests } from "../network/http/http-requests.ts";
 import { readBody, refusalOf } from "../network/http/http-response.ts";
@@ -70,7 +71,13 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
     gatewayUrl,
     maxResponseBytes = MAX_RESPONSE_BYTES,
     timeoutMs: defaultTimeoutMs = TIMEOUT_MS,
-  } = options;
+  } = checkOptions("httpTransport", options, {
+    fetch: "function",
+    proxy: "custom",
+    gatewayUrl: "string",
+    maxResponseBytes: "number",
+    timeoutMs: "number",
+  });
   const baseUrl = `${uri.useTls ? "https" : "http"}://${uri.address}/gw`;
   if (options.fetch !== undefined && options.proxy !== undefined)
     throw new TypeError("a custom `fetch` would bypass the proxy; pass either `fetch` or `proxy`");

@@ -7,6 +7,7 @@ import {
   LastBlockInfoResponseSchema,
 } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
@@ -143,7 +144,7 @@ test.each([
   const ahead = reporting({ index: 22n });
   const { connection } = connect([faulty, ahead, ahead]);
   const account = AccountKey.random(undefined, memory.reports.fogAt("insecure-fog://localhost"));
-  await using wallet = await openWallet({ account, network: connection });
+  await using wallet = await openWallet({ account, network: connection, store: memoryStore() });
   await wallet.sync();
   await expect
     .poll(() => wallet.snapshot.freshness)

@@ -4,6 +4,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
 import { MOB } from "../testing/people.ts";
@@ -37,7 +38,12 @@ async function connect() {
           },
         };
   const network = networkOf(memory, new Map([[1, server]]));
-  const wallet = await openWallet({ account, network, connect: { transport, detectReverts: false } });
+  const wallet = await openWallet({
+    account,
+    network,
+    connect: { transport, detectReverts: false },
+    store: memoryStore(),
+  });
   await wallet.sync();
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   onTestFinished(() => wallet.close().finally(() => vi.useRealTimers()));

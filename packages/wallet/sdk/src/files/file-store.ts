@@ -1,6 +1,7 @@
 import { access, readdir, readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { syncDirectory, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
+import { rejectExtraArguments } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
@@ -32,7 +33,9 @@ const LMDB_FILE = "data.mdb";
  * await store.close();
  * ```
  */
-export function fileStore(directory: string): Store {
+export function fileStore(directory: string): Store;
+export function fileStore(directory: string, ...extra: unknown[]): Store {
+  rejectExtraArguments("fileStore(directory)", extra);
   return new FileStore(resolve(directory));
 }
 

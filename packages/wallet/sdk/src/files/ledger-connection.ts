@@ -3,6 +3,7 @@ import { ChainCheck } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
+import { checkOptions } from "../check-options.ts";
 import { type ConnectOptions, NetworkConnection } from "../connect/connect-network.ts";
 import { MAX_RESPONSE_BYTES } from "../connect/http-transport.ts";
 import { NetworkServices } from "../connect/network-services.ts";
@@ -18,6 +19,7 @@ import type {
 import type { Network } from "../network/network.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
+import { CONNECT_OPTIONS } from "../wallet/option-types.ts";
 import { openComparedNodes } from "./compared-nodes.ts";
 import { StoreAccess } from "./store-access.ts";
 
@@ -46,24 +48,29 @@ export interface ConnectLedgerOptions extends ConnectOptions {
  * @example
  * ```ts
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";
- * import { connectLedger } from "mobilecoin-ts/sdk/files";
+ * import { connectLedger, fileStore } from "mobilecoin-ts/sdk/files";
  *
  * declare const mnemonic: string; // The recovery phrase.
  *
  * await using network = connectLedger("./ledger", testnet);
- * await using wallet = await openWallet({ network, account: mnemonic });
+ * await using wallet = await openWallet({ network, account: mnemonic, store: fileStore("./wallet") });
  * await wallet.sync();
  * ```
  */
 export function connectLedger(
   ledger: string | LedgerStore,
   network: Network,
-  { scanThreads, quorumBlockCount, ...options }: ConnectLedgerOptions = {},
+  options: ConnectLedgerOptions = {},
 ): LedgerConnection {
+  const { scanThreads, quorumBlockCount, ...connect } = checkOptions("connectLedger", options, {
+    ...CONNECT_OPTIONS,
+    scanThreads: "object",
+    quorumBlockCount: "function",
+  });
   const settings: ConnectOptions = {
     fallbackTransport: (uri, given) => grpcTransport(uri, { ...given, maxResponseBytes: MAX_RESPONSE_BYTES }),
     compareNodes: true,
-    ...options,
+    ...connect,
   };
   const requests = new RequestLog();
   const nodes = new NetworkConnection(network, settings, requests);
@@ -77,6 +84,8 @@ export function connectLedger(
 /** A connection to a local ledger and to consensus nodes. Create one with `connectLedger`. */
 export class LedgerConnection extends StoreAccess implements AsyncDisposable {
   readonly store: LedgerStore;
+  /** @internal */
+  readonly isDevnet: boolean;
   /** @internal */
   readonly tokens: Network["tokens"];
   /** @internal Identifies the network by its chain id and its nodes. */
@@ -108,6 +117,7 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     preventProxy(this, "LedgerConnection");
     this.store = store;
     this.#nodes = nodes;
+    this.isDevnet = nodes.isDevnet;
     this.tokens = nodes.tokens;
     this.watchRequests = nodes.watchRequests;
     this.revertibleBlockCount = nodes.revertibleBlockCount;

@@ -3,6 +3,7 @@ import { utf8 } from "@mobilecoin-ts/crypto";
 import type { Environment } from "@mobilecoin-ts/ledger-store";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { toPlainBytes } from "@mobilecoin-ts/runtime/internal";
+import { rejectExtraArguments } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
@@ -37,7 +38,9 @@ const AFTER_NAMES = "\x7f";
  * await store.close();
  * ```
  */
-export function lmdbStore(directory: string): Store {
+export function lmdbStore(directory: string): Store;
+export function lmdbStore(directory: string, ...extra: unknown[]): Store {
+  rejectExtraArguments("lmdbStore(directory)", extra);
   return new LmdbStore(resolve(directory));
 }
 

@@ -1,5 +1,6 @@
 import { availableParallelism } from "node:os";
 import { Worker } from "node:worker_threads";
+import { requireType } from "../check-options.ts";
 import type { CheckReply, CheckRequest } from "../scan/check-messages.ts";
 import type { ScanThreadEvents, ScanThreads } from "../scan/thread-checker.ts";
 
@@ -13,6 +14,7 @@ const MIN_OUTPUTS = 2_000n;
  * demand and do not keep the process alive. `count` defaults to the number of cores.
  */
 export function nodeThreads(count: number = availableParallelism()): ScanThreads {
+  requireType("nodeThreads", "count", "number", count);
   const threads = Array.from({ length: count }, () => new SharedThread());
   let turn = 0;
   return {

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { type ConnectOptions, connectNetwork } from "../connect/connect-network.ts";
 import { httpTransport } from "../connect/http-transport.ts";
 import { mainnet } from "../network/mainnet.ts";
+import { memoryStore } from "../store/memory-store.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import { openWallet as openInWorker } from "../worker/open-wallet.ts";
 import { createProxy, useProxy } from "./proxy.ts";
@@ -83,7 +84,12 @@ test("options that would bypass the connection's proxy are rejected", async () =
   );
   await using existing = connectNetwork(network);
   await expect(
-    openWallet({ network: existing, account: generateMnemonic(), connect: { proxy: createProxy(url) } }),
+    openWallet({
+      network: existing,
+      account: generateMnemonic(),
+      connect: { proxy: createProxy(url) },
+      store: memoryStore(),
+    }),
   ).rejects.toThrow("would bypass the proxy");
   // @ts-expect-error JavaScript callers can pass a URL.
   expect(() => connect({ proxy: url })).toThrow(/^invalid `proxy` option(?!.*hunter)/);

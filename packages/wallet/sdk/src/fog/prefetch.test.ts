@@ -27,6 +27,7 @@ beforeEach(async () => {
   account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
   now = 0;
   fog = new FogNetwork({
+    isDevnet: true,
     async queryView(request) {
       await new Promise(setImmediate);
       await duringSync?.();

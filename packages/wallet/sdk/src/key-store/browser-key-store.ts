@@ -2,6 +2,8 @@
  * The phrase is a single record, and each write checks the current record in the same transaction. Tabs therefore cannot
  * overwrite each other's phrase, and an interrupted write leaves either the old record or the new one.
  */
+
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import type { Store } from "../store/store.ts";
@@ -126,7 +128,8 @@ export function browserKeyStore(
     readonly name?: string;
   } = {},
 ): BrowserKeyStore {
-  return createKeyStore(indexedDbStore(`mobilecoin-ts.phrase.${options.name ?? "wallet"}`));
+  const { name = "wallet" } = checkOptions("browserKeyStore", options, { name: "string" });
+  return createKeyStore(indexedDbStore(`mobilecoin-ts.phrase.${name}`));
 }
 
 /** Returns a key store whose record is in `store`. */

@@ -9,6 +9,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { CurveError, Point, type RandomBytes, Scalar, systemRandom } from "@mobilecoin-ts/curve";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { bindToCopy } from "../package-copy.ts";
 import { FogViewAccountKey } from "../signing/account-keys.ts";
@@ -73,14 +74,27 @@ export interface LedgerSigner extends Required<TransactionSigner>, AsyncDisposab
  * @example
  * ```ts
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";
+ * import { fileStore } from "mobilecoin-ts/sdk/files";
  * import { ledgerSigner } from "mobilecoin-ts/sdk/ledger-device";
  *
+ * const store = fileStore("./wallet");
  * await using signer = ledgerSigner();
- * await using wallet = await openWallet({ network: testnet, account: await signer.viewKeys(), signer });
+ * await using wallet = await openWallet({ network: testnet, account: await signer.viewKeys(), signer, store });
  * ```
  */
 export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
-  const { accountIndex = 0, connect = connectDefault, onStatus, random = systemRandom } = options;
+  const {
+    accountIndex = 0,
+    connect = connectDefault,
+    onStatus,
+    random = systemRandom,
+  } = checkOptions("ledgerSigner", options, {
+    accountIndex: "custom",
+    account: "object",
+    connect: "function",
+    onStatus: "function",
+    random: "function",
+  });
   if (!Number.isInteger(accountIndex) || accountIndex < 0 || accountIndex >= 2 ** 31)
     throw new RangeError(`expected an account index from 0 to ${2 ** 31 - 1}, got ${accountIndex}`);
   const connection = new Connection(connect);

@@ -1,4 +1,6 @@
 /** The WebHID transport for Ledger devices. This entry point loads no cryptography. */
+
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { type LedgerTransport, notInstalled, openTransport } from "./transport.ts";
 
@@ -12,6 +14,7 @@ export type { LedgerTransport } from "./transport.ts";
  * @throws SdkError `DeviceNotConnected`.
  */
 export async function connectWebHid(options: { readonly chooser?: boolean } = {}): Promise<LedgerTransport> {
+  checkOptions("connectWebHid", options, { chooser: "boolean" });
   if (globalThis.navigator === undefined || !("hid" in navigator)) {
     throw new SdkError(
       "DeviceNotConnected",

@@ -1,5 +1,6 @@
 import { reasonOf, streamChunks, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { ContentPolicyError, defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { LOCAL_NETWORK } from "./local-network-url.ts";
 import type { Network } from "./network.ts";
@@ -47,10 +48,11 @@ export interface LocalNetworkOptions {
  * await using wallet = await openWallet({ network, account: mnemonic });
  * ```
  */
-export async function localNetwork({
-  url = LOCAL_NETWORK,
-  signal,
-}: LocalNetworkOptions = {}): Promise<Network> {
+export async function localNetwork(options: LocalNetworkOptions = {}): Promise<Network> {
+  const { url = LOCAL_NETWORK, signal } = checkOptions("localNetwork", options, {
+    url: "string",
+    signal: "signal",
+  });
   let reply = await get(url, signal);
   const path = url.replace(/\/*(?:[?#].*)?$/, "");
   if (!reply.isJson && !path.endsWith(".json")) reply = await get(`${path}/network.json`, signal);

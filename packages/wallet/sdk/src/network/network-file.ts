@@ -22,6 +22,7 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { toPlainBytes } from "@mobilecoin-ts/runtime/internal";
 import { readServiceUri, type ServiceKind } from "@mobilecoin-ts/wire";
 import { base64 } from "@scure/base";
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import type { FogOfAddresses, Network, NetworkGateway, NetworkQuorum, Token } from "./network.ts";
 
@@ -284,7 +285,13 @@ export function parseNetwork(
     readonly baseUrl?: string;
   } = {},
 ): Network {
-  return readNetworkFile(json, networkShapeAt(options.baseUrl), options);
+  const parsing = checkOptions("parseNetwork", options, {
+    name: "string",
+    onWarning: "function",
+    strict: "boolean",
+    baseUrl: "string",
+  });
+  return readNetworkFile(json, networkShapeAt(parsing.baseUrl), parsing);
 }
 
 /**

@@ -8,7 +8,9 @@ import {
   struct,
   text,
 } from "@mobilecoin-ts/documents";
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { readField } from "../known-fields.ts";
 import type { Network } from "./network.ts";
 import { checked, day, networkShape, readNetworkFile } from "./network-file.ts";
 
@@ -76,7 +78,11 @@ export interface SignNetworkOptions {
  *
  * @throws SdkError `InvalidNetwork` if apps would not be able to parse the file.
  */
-export function signNetwork(network: Network, { privateKeys, expires }: SignNetworkOptions): string {
+export function signNetwork(network: Network, options: SignNetworkOptions): string {
+  const { privateKeys, expires } = checkOptions("signNetwork", options, {
+    privateKeys: "list",
+    expires: "string",
+  });
   const signed = formatJson(replacementShape.write({ network, expires }));
   readNetworkFile(signed, replacementShape, { strict: true });
   const message = messageOf(signed);
@@ -100,8 +106,9 @@ export interface SignedNetwork extends Replacement {
  */
 export function readSignedNetwork(
   signedFile: string,
-  { name = "signed network" }: ParseOptions = {},
+  options: Pick<ParseOptions, "name"> = {},
 ): SignedNetwork {
+  const { name = "signed network" } = checkOptions("readSignedNetwork", options, { name: "string" });
   const { signed, signatures } = readNetworkFile(signedFile, signedFileShape, { name });
   const message = messageOf(signed);
   const signers = signatures
@@ -145,9 +152,9 @@ export function updatedNetwork(
   options: UpdatedNetworkOptions = {},
 ): Network {
   // Ignoring this option would leave the caller without protection against a replayed file.
-  if ("store" in options && options.store !== undefined)
+  if (readField(options, "store") !== undefined)
     throw new TypeError("the store option requires updatedNetwork from the worker or React Native entry");
-  const { time = new Date() } = options;
+  const { time = new Date() } = checkOptions("updatedNetwork", options, { time: "date" });
   const { network: replacement, expires } = verifySignedNetwork(network, signedFile, keys);
   if (expires < time.toISOString().slice(0, 10)) {
     throw notTrustedError(

@@ -36,6 +36,7 @@ interface VerifiedAccessOptions extends Pick<LedgerAccess, "scanThreads"> {
 
 export class VerifiedAccess implements LedgerAccess {
   readonly verifiesBlocks = true;
+  readonly isDevnet: FogAccess["isDevnet"];
   readonly tokens: FogAccess["tokens"];
   readonly addressFog: FogAccess["addressFog"];
   readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
@@ -61,6 +62,7 @@ export class VerifiedAccess implements LedgerAccess {
     this.#options = options;
     this.#clock = options.clock ?? systemClock;
     this.scanThreads = options.scanThreads;
+    this.isDevnet = fog.isDevnet;
     this.tokens = fog.tokens;
     this.addressFog = fog.addressFog;
     this.revertibleBlockCount = fog.revertibleBlockCount;

@@ -2,6 +2,7 @@ import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { type Tx, txHash, txPrefixHash } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import { isObject, listUnknownFields } from "../known-fields.ts";
 import type { Journal } from "./journal/journal.ts";
 import { compareMatches, type KeyMatch } from "./journal/payment-keys-index.ts";
 import type { Payment, PaymentAttempt } from "./payment.ts";
@@ -45,13 +46,14 @@ export async function findMatch(
 }
 
 function readKeys(query: PaymentQuery | { readonly receipt: string }): readonly Uint8Array[] {
-  if (typeof query === "object" && query !== null && Object.keys(query).length === 1) {
+  if (isObject(query) && listUnknownFields(query, []).length === 1) {
     // An attempt that was exported for signing is known by its prefix hash.
     if ("tx" in query && query.tx?.prefix) return [txHash(query.tx), txPrefixHash(query.tx.prefix)];
-    if ("receipt" in query) return [readReceiptKey(query.receipt)];
-    if ("txHash" in query) return [readKey(query.txHash, "txHash")];
-    if ("outputPublicKey" in query) return [readKey(query.outputPublicKey, "outputPublicKey")];
-    if ("keyImage" in query) return [readKey(query.keyImage, "keyImage")];
+    if ("receipt" in query && query.receipt !== undefined) return [readReceiptKey(query.receipt)];
+    if ("txHash" in query && query.txHash !== undefined) return [readKey(query.txHash, "txHash")];
+    if ("outputPublicKey" in query && query.outputPublicKey !== undefined)
+      return [readKey(query.outputPublicKey, "outputPublicKey")];
+    if ("keyImage" in query && query.keyImage !== undefined) return [readKey(query.keyImage, "keyImage")];
   }
   throw new SdkError(
     "InvalidPayment",

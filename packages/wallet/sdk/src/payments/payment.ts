@@ -3,6 +3,7 @@ import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
@@ -13,7 +14,7 @@ import { outputsOf, type PaymentSummary, requireSameTerms } from "./journal/stat
 import type { PaymentOutcome } from "./model/outcome.ts";
 import type { PaymentOutput } from "./model/outputs.ts";
 import type { WaitOptions } from "./model/prepared-payment.ts";
-import type { PaymentTerms } from "./model/terms.ts";
+import type { PaymentTerms, RepeatOptions } from "./model/terms.ts";
 import type { Pipeline } from "./pipeline.ts";
 import { type PaidOutput, type PaymentReceipt, paidOutputsOf, receiptsOf } from "./receipts.ts";
 import { signingRequestOf } from "./signer-files.ts";
@@ -236,8 +237,15 @@ export class Payment implements PaymentTerms {
    */
   async confirmed(options: WaitOptions = {}): Promise<BlockIndex> {
     const { pipeline } = this.#owner;
-    return runSpendingCall(pipeline, { id: this.id, signal: options.signal }, async () => {
-      const record = await pipeline.waitForEnd(this.id, options);
+    return runSpendingCall(pipeline, { id: this.id, signal: options?.signal }, async () => {
+      const waiting = checkOptions<WaitOptions & RepeatOptions>("confirmed", options, {
+        signal: "signal",
+        pollInterval: "number",
+        resubmitInterval: "number",
+        onRetry: "function",
+        discardsAtStart: "internal",
+      });
+      const record = await pipeline.waitForEnd(this.id, waiting);
       requireSameTerms(record, this);
       Object.assign(this, progressOf(record));
       return blockIndexOf(record);

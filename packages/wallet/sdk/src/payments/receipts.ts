@@ -16,7 +16,7 @@ import type { AccountSource } from "../account/account-source.ts";
 import { paymentRequestIdOf } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
-import { describeNonRecord } from "../known-fields.ts";
+import { findFieldProblem } from "../known-fields.ts";
 import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { readContact } from "./contacts.ts";
@@ -177,16 +177,9 @@ export async function verifyReceipt(
  * stored address cannot turn the check off.
  */
 function readSender(options: ReceiptOptions): PublicAddress {
-  const reject = (problem: string) =>
-    new SdkError("InvalidPayment", `verifyReceipt(receipt, options): ${problem}`);
-  const type = describeNonRecord(options);
-  if (type !== undefined) throw reject(`expected the options to be an object such as { from }, got ${type}`);
-  const [other] =
-    Object.entries(options).find(([name, value]) => name !== "from" && value !== undefined) ?? [];
-  if (other !== undefined)
-    throw reject(
-      `this call does not accept \`${other}\`; pass only \`from\`, and credit each \`publicKey\` once`,
-    );
+  const problem = findFieldProblem(options, "the options", ["from"] satisfies (keyof ReceiptOptions)[]);
+  if (problem !== undefined)
+    throw new SdkError("InvalidPayment", `verifyReceipt(receipt, options): ${problem}`);
   return readContact(options.from, "`from`");
 }
 

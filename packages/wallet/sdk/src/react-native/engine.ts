@@ -1,10 +1,8 @@
 import type { Network } from "../network/network.ts";
 import type { NetworkUpdate } from "../network/stored-network.ts";
-import type { Store } from "../store/store.ts";
-import type { SwappingStorage } from "../store/swapping-update.ts";
+import type { RemoteStore } from "../store/remote-store.ts";
 import type { ChannelEnd } from "../worker/link.ts";
-import type { PageWalletOptions } from "../worker/page-wallet.ts";
-import type { ReceivedState, ServedWallet } from "../worker/served-wallet.ts";
+import type { ReceivedState, ServedWallet, WantedWallet } from "../worker/served-wallet.ts";
 
 /** A running instance of the SDK, in a WebView or in the app. Closing the channel stops it. */
 export interface Engine {
@@ -15,9 +13,6 @@ export interface Engine {
 
 /** An engine cannot run in this app or on this device, so retrying is pointless. */
 export class UnsupportedEngine extends Error {}
-
-/** The app's store, as the engine sees it. The callback of `Store.update` is synchronous, so it cannot cross a link. */
-export type RemoteStore = SwappingStorage & Pick<Store, "names">;
 
 /** The functions that an engine offers to the app. */
 export interface EngineServices {

@@ -10,6 +10,7 @@ export type { Network, Token } from "../network/network.ts";
 export { testnet } from "../network/testnet.ts";
 export { parseAmount, parseTokenAmount } from "../parse-amount.ts";
 export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "../payments/model/outcome.ts";
+export { memoryStore } from "../store/memory-store.ts";
 export type { Store } from "../store/store.ts";
 export type { PageSnapshot } from "../worker/page-snapshot.ts";
 export type { FromWorker } from "../worker/page-wallet.ts";

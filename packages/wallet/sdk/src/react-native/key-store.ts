@@ -1,4 +1,5 @@
 import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
+import { checkOptions, rejectExtraArguments } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import type { SecureStoreLibrary } from "./peer-types.ts";
 import { peers } from "./peers.ts";
@@ -84,7 +85,11 @@ const queue = new TaskQueue();
  * ```
  */
 export function secureKeyStore(options: KeyStoreOptions = {}): KeyStore {
-  const { name = "wallet", requireAuthentication = false } = options;
+  const { name = "wallet", requireAuthentication = false } = checkOptions("secureKeyStore", options, {
+    name: "string",
+    requireAuthentication: "boolean",
+    library: "custom",
+  });
   const withEntries = <T>(work: (phrase: Entry, marker: Entry) => Promise<T>) =>
     queue.run(async () => {
       const library = options.library ?? peers["expo-secure-store"]?.();
@@ -107,8 +112,13 @@ export function secureKeyStore(options: KeyStoreOptions = {}): KeyStore {
     });
   return {
     load: () => withEntries(load),
-    save: (value) =>
-      withEntries(async (phrase, marker) => {
+    save: async (value, ...extra: unknown[]) => {
+      rejectExtraArguments(
+        "save(phrase)",
+        extra,
+        "this key store has no password, so use `requireAuthentication`",
+      );
+      await withEntries(async (phrase, marker) => {
         const stored = await load(phrase, marker);
         if (stored === undefined) {
           await phrase.set(value);
@@ -121,7 +131,8 @@ export function secureKeyStore(options: KeyStoreOptions = {}): KeyStore {
           );
         }
         await marker.set("1");
-      }),
+      });
+    },
     delete: () =>
       withEntries(async (phrase, marker) => {
         await marker.delete();

@@ -1,4 +1,5 @@
 import { base64 } from "@scure/base";
+import { rejectExtraArguments } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { formatRandomKey } from "../payments/model/random-key.ts";
 import type { Peers } from "./peer-types.ts";
@@ -19,7 +20,9 @@ import { peers as installedPeers } from "./peers.ts";
  * const idempotencyKey = createIdempotencyKey();
  * ```
  */
-export function createIdempotencyKey(): string {
+export function createIdempotencyKey(): string;
+export function createIdempotencyKey(...extra: unknown[]): string {
+  rejectExtraArguments("createIdempotencyKey()", extra, "every key is random, so store it with your order");
   const bytes = new Uint8Array(16);
   if (globalThis.crypto?.getRandomValues === undefined) nativeRandom(installedPeers)(bytes);
   else crypto.getRandomValues(bytes);

@@ -1,4 +1,5 @@
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
+import { checkOptions, rejectExtraArguments } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import type { Network } from "../network/network.ts";
 import type { UpdatedNetworkOptions } from "../network/signed-network.ts";
@@ -6,7 +7,7 @@ import type { NetworkUpdate } from "../network/stored-network.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
-import { checkOpenOptions } from "../wallet/check-open-options.ts";
+import { checkOpenOptions, requireStoreType, SHARED_OPEN_OPTIONS } from "../wallet/check-open-options.ts";
 import { guardLog } from "../wallet/log-entry.ts";
 import { createPageWallet } from "../worker/create-page-wallet.ts";
 import type { PageWallet, PageWalletOptions } from "../worker/page-wallet.ts";
@@ -28,7 +29,8 @@ export interface NativeWalletOptions extends Omit<PageWalletOptions, "account" |
   readonly account: PageWalletOptions["account"];
   /**
    * The name of the database that stores the wallet, or a custom store, which the caller must close. A name refers to
-   * expo-sqlite on iOS and Android, and to IndexedDB on the web. By default, the state is lost when the app exits.
+   * expo-sqlite on iOS and Android, and to IndexedDB on the web. It is required except on a devnet. Pass
+   * `memoryStore()` to persist nothing.
    */
   readonly store?: string | Store;
   /** The engine to use. If it is unavailable, opening fails. Defaults to the fastest available engine. */
@@ -83,7 +85,9 @@ export function openWallet(options: NativeWalletOptions): Promise<NativeWallet> 
  * const phrase = await generateMnemonic();
  * ```
  */
-export async function generateMnemonic(): Promise<string> {
+export function generateMnemonic(): Promise<string>;
+export async function generateMnemonic(...extra: unknown[]): Promise<string> {
+  rejectExtraArguments("generateMnemonic()", extra);
   const { first } = await chooseEngine(THIS_PLATFORM);
   const session = new Session(first);
   try {
@@ -123,9 +127,14 @@ export async function updatedNetwork(
   network: Network | string,
   signedFile: string | undefined,
   keys: readonly Uint8Array[],
-  { store, ...options }: UpdatedNetworkOptions & Pick<NativeWalletOptions, "store"> = {},
+  options: UpdatedNetworkOptions & {
+    /** The name of the database that stores the accepted file, or a custom store, which the caller must close. */
+    readonly store?: string | Store;
+  } = {},
 ): Promise<Network> {
-  return updateNetworkOn(THIS_PLATFORM, { network, signedFile, keys, options }, store);
+  const { store, ...checked } = checkOptions("updatedNetwork", options, { store: "custom", time: "date" });
+  requireStoreType("updatedNetwork", store, "remote");
+  return updateNetworkOn(THIS_PLATFORM, { network, signedFile, keys, options: checked }, store);
 }
 
 export async function updateNetworkOn(
@@ -151,15 +160,17 @@ export async function openWalletOn(
   unchecked: NativeWalletOptions,
   clock: Clock = systemClock,
 ): Promise<NativeWallet> {
-  const {
-    store: given = memoryStore(),
-    engine: kind,
-    onRestart,
-    ...options
-  } = checkOpenOptions(unchecked, "native");
+  const checked = checkOpenOptions(
+    unchecked,
+    { ...SHARED_OPEN_OPTIONS, engine: "string", onRestart: "function" },
+    "remote",
+  );
+  // A devnet wallet without a store still needs one in the app, to survive a restart of its engine.
+  const { store: given = memoryStore(), engine: kind, onRestart, ...options } = checked;
   // Without a copy, a restart would open a different, public account if the caller had erased its keys.
   const wanted = copyData({
     ...options,
+    isDefaultStore: checked.store === undefined,
     log: guardLog(options.log),
     subaddresses: [...(options.subaddresses ?? [])],
   });

@@ -2,12 +2,11 @@ import { generateMnemonic } from "@mobilecoin-ts/account";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { applyNetworkUpdate, type NetworkUpdate } from "../network/stored-network.ts";
 import { idempotencyKeyOf } from "../payments/model/arguments.ts";
-import type { Store } from "../store/store.ts";
-import { swappingUpdate } from "../store/swapping-update.ts";
+import { openRemoteStore, type RemoteStore } from "../store/remote-store.ts";
 import { type ChannelEnd, Link } from "../worker/link.ts";
-import type { PageWalletOptions } from "../worker/page-wallet.ts";
 import { type OwnOptions, serveWallet } from "../worker/serve-wallets.ts";
-import { ITEMS_PER_MESSAGE, type RemoteStore } from "./engine.ts";
+import type { WantedWallet } from "../worker/served-wallet.ts";
+import { ITEMS_PER_MESSAGE } from "./engine.ts";
 import type { Relay } from "./relayed-fetch.ts";
 
 export interface ServeOptions {
@@ -24,17 +23,13 @@ export function serveEngine(channel: ChannelEnd, { onRelay, isInApp, own }: Serv
   const begin = (relay: Relay) => {
     onRelay?.(relay);
     return {
-      open: (wanted: PageWalletOptions, store: RemoteStore, onState: (state: unknown) => void) =>
-        serveWallet(wanted, { ...own, store: storeOf(store) }, onState, !isInApp),
+      open: (wanted: WantedWallet, store: RemoteStore, onState: (state: unknown) => void) =>
+        serveWallet(wanted, { ...own, store: openRemoteStore(store) }, onState, !isInApp),
       updateNetwork: (update: NetworkUpdate, store: RemoteStore) =>
-        applyNetworkUpdate(update, storeOf(store)),
+        applyNetworkUpdate(update, openRemoteStore(store)),
       generateMnemonic: () => generateMnemonic(),
       generateIdempotencyKey: () => idempotencyKeyOf(undefined, systemRandom),
     };
   };
   new Link(channel, begin, { itemsPerMessage: ITEMS_PER_MESSAGE });
-}
-
-function storeOf(remote: RemoteStore): Store {
-  return { get: remote.get, names: remote.names, update: swappingUpdate(remote), close: async () => {} };
 }

@@ -1,7 +1,8 @@
 import { SdkError } from "../error.ts";
+import { type RemoteStore, shareStore } from "../store/remote-store.ts";
 import type { Store } from "../store/store.ts";
 import { Link } from "../worker/link.ts";
-import { type Engine, type EngineServices, ITEMS_PER_MESSAGE, type RemoteStore } from "./engine.ts";
+import { type Engine, type EngineServices, ITEMS_PER_MESSAGE } from "./engine.ts";
 import { relay } from "./relayed-fetch.ts";
 
 const interruptions = new WeakSet<object>();
@@ -41,11 +42,11 @@ export class Session {
 
   /** Returns the engine's view of a store. */
   share(store: Store): RemoteStore {
+    const remote = shareStore(store);
     return {
-      get: (name) => store.get(name),
-      names: (prefix) => store.names(prefix),
+      ...remote,
       swap: (name, seen, next) => {
-        const write = swap(store, name, seen, next).finally(() => this.#writes.delete(write));
+        const write = remote.swap(name, seen, next).finally(() => this.#writes.delete(write));
         this.#writes.add(write);
         return write;
       },
@@ -59,31 +60,3 @@ export class Session {
   }
 }
 
-const CHANGED = new Error("the record has changed");
-
-async function swap(store: Store, ...[name, seen, next]: Parameters<RemoteStore["swap"]>): Promise<boolean> {
-  try {
-    await store.update(name, (current) => {
-      if (!isSame(current, seen)) throw CHANGED;
-      return next;
-    });
-    return true;
-  } catch (error) {
-    if (error === CHANGED) return false;
-    throw error;
-  }
-}
-
-function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
-  if (a === undefined || b === undefined) return a === b;
-  if (a.length !== b.length) return false;
-  // A record can have hundreds of kilobytes, and Hermes compares whole words four times as fast as bytes.
-  const other = wordsOf(b);
-  return wordsOf(a).every((word, index) => word === other[index]);
-}
-
-function wordsOf(bytes: Uint8Array): Int32Array {
-  const words = new Int32Array(Math.ceil(bytes.length / Int32Array.BYTES_PER_ELEMENT));
-  new Uint8Array(words.buffer).set(bytes);
-  return words;
-}

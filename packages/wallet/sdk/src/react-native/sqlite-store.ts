@@ -1,5 +1,6 @@
 import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
+import { requireType } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { swappingUpdate } from "../store/swapping-update.ts";
@@ -31,6 +32,7 @@ PRAGMA user_version = ${VERSION};`;
  * ```
  */
 export function sqliteStore(name: string, library?: SqliteLibrary): Store {
+  requireType("sqliteStore", "name", "string", name);
   const queue = new TaskQueue();
   let database: SqliteDatabase | undefined;
   const withDatabase = async <T>(work: (database: SqliteDatabase) => Promise<T>): Promise<T> => {

@@ -1,5 +1,6 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { checkOptions } from "../check-options.ts";
 import { type ConnectOptions, connectNetwork } from "../connect/connect-network.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
@@ -55,9 +56,14 @@ export interface ScanPlan {
  * ```
  */
 export async function planScan(options: PlanScanOptions): Promise<ScanPlan> {
-  const { network, since, signal } = options;
+  const { network, since, signal, connect } = checkOptions("planScan", options, {
+    network: "object",
+    since: "custom",
+    connect: "object",
+    signal: "signal",
+  });
   if ("consensus" in network) {
-    await using connection = connectNetwork(network, options.connect);
+    await using connection = connectNetwork(network, connect);
     return await planScan({ ...options, network: connection });
   }
   const isMonth = typeof since === "string" && since !== "new" && since !== "all";

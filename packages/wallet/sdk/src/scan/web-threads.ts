@@ -1,3 +1,4 @@
+import { requireType } from "../check-options.ts";
 import type { CheckReply } from "./check-messages.ts";
 import type { ScanThreads } from "./thread-checker.ts";
 
@@ -6,6 +7,7 @@ import type { ScanThreads } from "./thread-checker.ts";
  * script by its URL. If the workers fail to load, the scan runs on the calling thread.
  */
 export function webThreads(count: number = navigator.hardwareConcurrency): ScanThreads {
+  requireType("webThreads", "count", "number", count);
   return {
     count,
     start({ onReply, onFailure }) {

@@ -122,10 +122,12 @@ const viewKeysFile: Shape<KeyParts> = {
  * @example
  * ```ts
  * import { openWallet, parseViewKeys, testnet } from "@mobilecoin-ts/client";
+ * import { fileStore } from "@mobilecoin-ts/client/files";
  *
  * declare const viewKeysFile: string;
  *
- * await using wallet = await openWallet({ network: testnet, account: parseViewKeys(viewKeysFile) });
+ * const account = parseViewKeys(viewKeysFile);
+ * await using wallet = await openWallet({ network: testnet, account, store: fileStore("./wallet") });
  * ```
  */
 export function parseViewKeys(text: string): ViewKeys {

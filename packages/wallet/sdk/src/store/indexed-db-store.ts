@@ -1,5 +1,6 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
+import { rejectExtraArguments, requireType } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { requireStoreName, type Store } from "./store.ts";
@@ -33,7 +34,10 @@ const LOST = new Error("the browser has lost the record");
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: indexedDbStore("wallet") });
  * ```
  */
-export function indexedDbStore(name: string): Store {
+export function indexedDbStore(name: string): Store;
+export function indexedDbStore(name: string, ...extra: unknown[]): Store {
+  rejectExtraArguments("indexedDbStore(name)", extra);
+  requireType("indexedDbStore", "name", "string", name);
   return new IndexedDbStore(name);
 }
 

@@ -1,3 +1,4 @@
+import { rejectExtraArguments } from "../check-options.ts";
 import { requireStoreName, type Store } from "./store.ts";
 
 const memoryStores = new WeakSet<Store>();
@@ -22,7 +23,9 @@ export function isMemoryStore(store: Store): boolean {
  * await using wallet = await openWallet({ network: testnet, account: mnemonic, store: memoryStore() });
  * ```
  */
-export function memoryStore(): Store {
+export function memoryStore(): Store;
+export function memoryStore(...extra: unknown[]): Store {
+  rejectExtraArguments("memoryStore()", extra, "to persist a wallet, use fileStore or indexedDbStore");
   const records = new Map<string, Uint8Array>();
   const store: Store = {
     async get(name) {

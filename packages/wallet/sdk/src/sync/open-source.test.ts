@@ -27,7 +27,7 @@ test("limits the gap limit like a range, and only over Fog", async () => {
 test("rejects a gap limit of the wrong type or sign, and treats null as omitted", async () => {
   for (const network of [fog, ledger]) {
     for (const gapLimit of [0, 100, 2000, "100"])
-      await expect(open(network, { gapLimit })).rejects.toThrow("expected gapLimit to be a bigint");
+      await expect(open(network, { gapLimit })).rejects.toThrow("expected `gapLimit` to be a bigint");
     await expect(open(network, { gapLimit: -1n })).rejects.toThrow(RangeError);
     await open(network, { gapLimit: null });
     await open(network, { gapLimit: 0n });

@@ -38,6 +38,7 @@ export class MemoryFogNetwork extends MemoryLedger {
     super();
     this.reports = reports;
     this.fog = new FogNetwork({
+      isDevnet: true,
       queryView: (...call) => this.view.query(...call),
       fogLedger: this.ledgerService.client,
       consensus: connectConsensus(this),

@@ -38,6 +38,8 @@ type Fate =
  * `validates` is set.
  */
 export class MemoryLedger implements LedgerAccess {
+  /** @internal */
+  readonly isDevnet = true;
   blockVersion = 4;
   minimumFees: ReadonlyMap<bigint, bigint> = new Map([
     [0n, 400_000_000n],

@@ -1,4 +1,6 @@
 import { AccountKey, mnemonicFromEntropy, ViewAccountKey } from "@mobilecoin-ts/account";
+import { checkOptions, type OptionTypes } from "../check-options.ts";
+import { readField } from "../known-fields.ts";
 import type { FogOfAddresses } from "../network/network.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { type ViewKeys, viewAccountKeyOf } from "../signing/view-keys.ts";
@@ -30,17 +32,36 @@ export type WalletAccount =
  * Derives an account's keys. Addresses that are derived from a recovery phrase or entropy use the network's Fog
  * service.
  *
- * @throws AccountError `InvalidMnemonic`, `IndexOutOfRange`, `Key` or `LengthMismatch`.
+ * @throws AccountError `InvalidMnemonic`, `IndexOutOfRange`, `Key` or `LengthMismatch`. TypeError if a field is
+ * unknown or has the wrong type.
  */
 export async function accountKeysOf(account: WalletAccount, fog?: FogOfAddresses): Promise<AccountKeys> {
   if (account instanceof AccountKey || account instanceof ViewAccountKey) return account;
   if (typeof account === "string") return AccountKey.derive(account, 0, fog);
-  if ("viewPrivate" in account) return viewAccountKeyOf(account);
-  if ("rootEntropy" in account) return AccountKey.fromRootEntropy(account.rootEntropy, fog);
-  if (!("mnemonic" in account || "entropy" in account))
-    throw new TypeError(
-      "expected the account to be a recovery phrase, or keys from the same package and thread",
+  const check = <Keys extends object>(keys: Keys, types: OptionTypes<NoInfer<Keys>>) =>
+    checkOptions("openWallet", keys, types, "`account`");
+  if (hasField(account, "viewPrivate"))
+    return viewAccountKeyOf(
+      check(account, { viewPrivate: "bytes", spendPublic: "bytes", address: "object", firstBlock: "bigint" }),
     );
-  const mnemonic = "mnemonic" in account ? account.mnemonic : mnemonicFromEntropy(account.entropy);
-  return AccountKey.derive(mnemonic, account.accountIndex ?? 0, fog);
+  if (hasField(account, "rootEntropy"))
+    return AccountKey.fromRootEntropy(check(account, { rootEntropy: "bytes" }).rootEntropy, fog);
+  if (hasField(account, "mnemonic")) {
+    const { mnemonic, accountIndex = 0 } = check(account, { mnemonic: "string", accountIndex: "number" });
+    return AccountKey.derive(mnemonic, accountIndex, fog);
+  }
+  if (hasField(account, "entropy")) {
+    const { entropy, accountIndex = 0 } = check(account, { entropy: "bytes", accountIndex: "number" });
+    return AccountKey.derive(mnemonicFromEntropy(entropy), accountIndex, fog);
+  }
+  throw new TypeError(
+    "expected the account to be a recovery phrase, an object such as { mnemonic, accountIndex }, or keys from the same package and thread",
+  );
+}
+
+function hasField<Keys extends object, Name extends string>(
+  keys: Keys,
+  name: Name,
+): keys is Extract<Keys, Record<Name, unknown>> {
+  return readField(keys, name) !== undefined;
 }

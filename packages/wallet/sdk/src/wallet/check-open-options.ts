@@ -1,81 +1,70 @@
 /** Checks the options of `openWallet` for JavaScript callers. Pages load this module, so it must not import cryptography. */
-import { describeNonRecord, isObject, readField } from "../known-fields.ts";
+import { checkOptions, type OptionTypes, wrongType } from "../check-options.ts";
+import { describeNonRecord, readField } from "../known-fields.ts";
+import type { PageWalletOptions } from "../worker/page-wallet.ts";
+import { CONNECT_OPTIONS } from "./option-types.ts";
 
-/** The place where the wallet runs, which decides how a store and a network are passed. */
-export type Runtime = "direct" | "worker" | "native";
-
-const STORES: Readonly<Record<Runtime, string>> = {
-  direct: "a store, such as fileStore(directory) or indexedDbStore(name)",
-  worker: "the name of an IndexedDB database",
-  native: "a database's name or a store",
+/** The options that a wallet accepts on every runtime. */
+export const SHARED_OPEN_OPTIONS: OptionTypes<
+  Omit<PageWalletOptions, "worker"> & { verifyBlocks?: boolean }
+> = {
+  network: "custom",
+  account: "custom",
+  store: "custom",
+  connect: "object",
+  log: "custom",
+  subaddresses: "list",
+  gapLimit: "bigint",
+  rescan: "boolean",
+  history: "custom",
+  tombstoneDistance: "bigint",
+  verifyBlocks: "boolean",
 };
 
 /**
- * Returns the options without those that are null.
+ * Returns a copy of the options without those that are undefined or null.
  *
- * @throws TypeError if an option has the wrong type.
+ * @param place Whether the wallet runs in the caller's thread. A remote one also accepts a database's name and a URL.
+ * @throws TypeError if an option is unknown or has the wrong type.
  */
-export function checkOpenOptions<Options extends object>(options: Options, runtime: Runtime): Options;
-export function checkOpenOptions(options: unknown, runtime: Runtime): object {
-  if (!isObject(options) || describeNonRecord(options) !== undefined)
-    throw wrongType("its argument", "an object such as { network, account, store }", options);
+export function checkOpenOptions<Options extends object>(
+  given: Options,
+  types: OptionTypes<NoInfer<Options>>,
+  place: "direct" | "remote",
+): Options {
+  const options = checkOptions("openWallet", given, types);
   const read = (name: string) => readField(options, name);
+  const isRemote = place === "remote";
 
-  if (typeof read("account") !== "string")
-    requireRecord(
-      "account",
-      "a recovery phrase or an object such as { mnemonic, accountIndex }",
-      read("account"),
-    );
-  const network = read("network");
-  const isUrl = runtime !== "direct" && typeof network === "string" && /[:/.]/.test(network);
-  if (!isUrl) {
-    const devnet = runtime === "direct" ? "the result of `await localNetwork()`" : "a devnet's URL";
-    requireRecord("network", `the imported \`mainnet\` or \`testnet\`, or ${devnet}`, network);
+  // The application's own worker may supply the account and the network, so only that worker can check them.
+  if (read("worker") === undefined) {
+    if (typeof read("account") !== "string")
+      requireRecord(
+        "account",
+        "a recovery phrase or an object such as { mnemonic, accountIndex }",
+        read("account"),
+      );
+    const network = read("network");
+    const isUrl = isRemote && typeof network === "string" && /[:/.]/.test(network);
+    const devnet = isRemote ? "a devnet's URL" : "the result of `await localNetwork()`";
+    if (!isUrl) requireRecord("network", `the imported \`mainnet\` or \`testnet\`, or ${devnet}`, network);
   }
-  const store = read("store");
-  const isName = typeof store === "string" && runtime !== "direct";
-  const isStore = typeof readField(store, "update") === "function" && runtime !== "worker";
-  if (store !== undefined && !isName && !isStore) throw wrongType("store", STORES[runtime], store);
-  for (const name of ["connect", "signer"])
-    if (read(name) !== undefined) requireRecord(name, "an object", read(name));
-  const subaddresses = read("subaddresses");
-  if (subaddresses !== undefined && !(isObject(subaddresses) && Symbol.iterator in subaddresses))
-    throw wrongType("subaddresses", "a list such as [7n, { from: 10n, to: 20n }]", subaddresses);
-
-  const nulls = Object.entries(options).filter(([, value]) => value === null);
-  return nulls.length === 0
-    ? options
-    : { ...options, ...Object.fromEntries(nulls.map(([name]) => [name, undefined])) };
+  requireStoreType("openWallet", read("store"), place);
+  const connect = read("connect");
+  if (typeof connect === "object")
+    checkOptions<object>("openWallet", Object(connect), CONNECT_OPTIONS, "`connect`");
+  return options;
 }
 
-/** @throws TypeError if the options have an account index or a passphrase that the wallet would ignore, and so open another account. */
-export function requireAppliedIndex(options: { readonly account: unknown }): void {
-  const { account } = options;
-  if (readField(account, "passphrase"))
-    throw new TypeError(
-      "MobileCoin's recovery phrases have no passphrase, so `passphrase` would protect nothing; remove it",
-    );
-  const isDerived = ["mnemonic", "entropy"].some((name) => readField(account, name) !== undefined);
-  const applied = String((isDerived && readField(account, "accountIndex")) || 0);
-  for (const owner of [options, account].filter(isObject)) {
-    const pattern =
-      owner === account ? /^(account|address)?_?(index|idx|number)$/i : /^account_?(index|idx|number)$/i;
-    for (const name of Object.keys(owner).filter((key) => pattern.test(key))) {
-      if (String(readField(owner, name) ?? applied) === applied) continue;
-      throw new TypeError(
-        `openWallet would ignore \`${name}\` and open another account; pass \`account: { mnemonic, accountIndex }\``,
-      );
-    }
-  }
+/** @throws TypeError unless `store` is undefined, a store, or a database's name for a remote wallet. */
+export function requireStoreType(call: string, store: unknown, place: "direct" | "remote"): void {
+  if (store === undefined || typeof readField(store, "update") === "function") return;
+  if (place === "direct")
+    throw wrongType(call, "store", "a store, such as fileStore(directory) or indexedDbStore(name)", store);
+  if (typeof store !== "string" || store === "")
+    throw wrongType(call, "store", "a database's name or a store", store);
 }
 
 function requireRecord(name: string, expected: string, value: unknown): void {
-  if (describeNonRecord(value) !== undefined) throw wrongType(name, expected, value);
-}
-
-function wrongType(name: string, expected: string, value: unknown): TypeError {
-  return new TypeError(
-    `openWallet expected ${name} to be ${expected}, got ${describeNonRecord(value) ?? "an object"}`,
-  );
+  if (describeNonRecord(value) !== undefined) throw wrongType("openWallet", name, expected, value);
 }

@@ -1,3 +1,4 @@
+import { wrongType } from "../check-options.ts";
 import type { RequestEntry } from "../network/request-entry.ts";
 import { callListener } from "../payments/calls/call-listener.ts";
 import type { PaymentPurpose } from "../payments/model/terms.ts";
@@ -40,7 +41,5 @@ export function guardLog(log: Log | undefined): Log | undefined {
   // `isDebug && console.log` must also work in production.
   if (!log) return undefined;
   if (typeof log === "function") return (entry) => callListener(() => log(entry));
-  // A program that predates this option may pass its own configuration, with a log level.
-  console.warn(`MobileCoin: expected the log option to be a function such as console.log, got ${typeof log}`);
-  return undefined;
+  throw wrongType("openWallet", "log", "a function such as console.log", log);
 }

@@ -3,8 +3,11 @@ import { hkdfSha512 } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { ExternalSubaddresses } from "../account/subaddresses/external-subaddresses.ts";
-import type { Subaddresses } from "../account/subaddresses/subaddress-book.ts";
+import { requireSubaddresses, type Subaddresses } from "../account/subaddresses/subaddress-book.ts";
+import type { OptionTypes } from "../check-options.ts";
 import { type ConnectOptions, connectNetwork, NetworkConnection } from "../connect/connect-network.ts";
+import { listUnknownFields } from "../known-fields.ts";
+import { isDevnet } from "../network/is-devnet.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
 import { requireSameCopy } from "../package-copy.ts";
@@ -14,7 +17,7 @@ import { isMemoryStore, memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import type { Store } from "../store/store.ts";
 import { accountKeysOf, type WalletAccount } from "./account.ts";
-import { checkOpenOptions, requireAppliedIndex } from "./check-open-options.ts";
+import { checkOpenOptions, SHARED_OPEN_OPTIONS } from "./check-open-options.ts";
 import { guardLog, type WalletLogEntry } from "./log-entry.ts";
 import type { OpenWallet } from "./opened-wallet.ts";
 import { restoreWallet } from "./restore-wallet.ts";
@@ -31,11 +34,11 @@ export interface OpenWalletOptions {
   readonly network: Network | FogAccess | LedgerAccess;
   /**
    * The store for the wallet's synced state and payments, such as `fileStore(directory)` or `indexedDbStore(name)`. Its
-   * contents are encrypted. Use a separate store for each network, and close it yourself. Defaults to an in-memory
-   * store, with which the wallet syncs from scratch each time.
+   * contents are encrypted. Use a separate store for each network, and close it yourself. It is required except on a devnet.
+   * Pass `memoryStore()` to persist nothing.
    */
   readonly store?: Store;
-  /** The credentials and transport options. They apply only if `network` is a description. */
+  /** The credentials and transport options. They are rejected if `network` is an existing connection. */
   readonly connect?: ConnectOptions;
   /**
    * Receives a debug log of each request and each change of a payment's state, for example `console.log`. Entries never
@@ -126,6 +129,23 @@ export interface OpenWalletOptions {
   readonly clock?: Clock;
 }
 
+const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
+  ...SHARED_OPEN_OPTIONS,
+  firstBlock: "bigint",
+  softReservations: "boolean",
+  spendsUnverified: "boolean",
+  knownBlockCount: "function",
+  targetOutputCount: "number",
+  signer: "object",
+  random: "function",
+  clock: "object",
+  external: "internal",
+  earlierSubaddresses: "internal",
+  scansInBackground: "internal",
+  historyChunkSize: "internal",
+  throttle: "internal",
+};
+
 /**
  * Opens an account's wallet.
  *
@@ -139,8 +159,8 @@ export interface OpenWalletOptions {
  * @throws `StoreUnavailable` if the store cannot be opened or read.
  * @throws `StoreDamaged` if the store has a corrupt record that cannot be rebuilt from the network.
  * @throws `StoreTooNew` if a newer version of the SDK wrote the store.
- * @throws `TypeError` if an option has the wrong type, `accountIndex` is outside `account`, or a key, connection or
- * signer comes from another copy of the SDK.
+ * @throws `TypeError` if `store` is missing outside a devnet, an option is unknown or has the wrong type, or a key,
+ * connection or signer comes from another copy of the SDK.
  * @throws Any error from connecting to `network` with the options in `connect`.
  * @example
  * ```ts
@@ -155,7 +175,7 @@ export interface OpenWalletOptions {
  * ```
  */
 export async function openWallet(options: OpenWalletOptions): Promise<OpenWallet> {
-  const { account, network, signer } = checkOpenOptions(options, "direct");
+  const { account, network, signer } = checkOpenOptions(options, OPEN_OPTIONS, "direct");
   requireSameCopy({ account, network, signer });
   return openWalletWith(options, new EventHub());
 }
@@ -163,20 +183,28 @@ export async function openWallet(options: OpenWalletOptions): Promise<OpenWallet
 /**
  * Opens a wallet like `openWallet`, and publishes its events to `events`, so that the caller can observe changes
  * without polling.
+ *
+ * @param isDefaultStore Whether `store` only stands in for a store that the application did not pass.
  */
-export async function openWalletWith(given: OpenWalletOptions, events: EventHub): Promise<OpenWallet> {
-  const options = checkOpenOptions(given, "direct");
-  requireAppliedIndex(options);
-  const { network, store = memoryStore(), subaddresses = [], gapLimit } = options;
+export async function openWalletWith(
+  given: OpenWalletOptions,
+  events: EventHub,
+  isDefaultStore = false,
+): Promise<OpenWallet> {
+  const options = checkOpenOptions(given, OPEN_OPTIONS, "direct");
+  if (options.store === undefined || isDefaultStore) requireDevnet(options.network);
+  const { network, store = memoryStore(), gapLimit } = options;
+  const subaddresses = [...(options.subaddresses ?? [])];
+  for (const entry of subaddresses) requireSubaddresses("openWallet", entry);
   const { history = "full" } = options;
   if (history !== "full" && history !== "paged") {
     throw new RangeError(`expected history to be "full" or "paged", got "${history}"`);
   }
   const log = guardLog(options.log);
   const isData = "consensus" in network;
-  if (!isData && options.connect?.proxy !== undefined)
+  if (!isData && listUnknownFields(options.connect ?? {}, []).length > 0)
     throw new TypeError(
-      "the existing connection would bypass the proxy; pass `proxy` when you create the connection",
+      "the existing connection would bypass the proxy and every other option in `connect`; pass them when you create the connection",
     );
   const description = network instanceof NetworkConnection ? network.network : isData ? network : undefined;
   const account = await accountKeysOf(options.account, description?.fog);
@@ -220,6 +248,14 @@ export async function openWalletWith(given: OpenWalletOptions, events: EventHub)
     stopLogging?.();
     throw error;
   });
+}
+
+/** A wallet without a store forgets its issued addresses, offers and pending payments, so its funds must be worthless. */
+function requireDevnet(network: OpenWalletOptions["network"]): void {
+  if ("consensus" in network ? isDevnet(network) : network.isDevnet) return;
+  throw new TypeError(
+    "openWallet: `store` is required outside a devnet; pass fileStore(directory), indexedDbStore(name), a database's name in a worker or React Native, or memoryStore() to persist nothing",
+  );
 }
 
 function firstBlockOf(account: WalletAccount): bigint | undefined {

@@ -1,4 +1,6 @@
 import type { BlockCount } from "@mobilecoin-ts/transaction";
+import { checkOptions } from "../check-options.ts";
+import { memoryStore } from "../store/memory-store.ts";
 import { type OpenWalletOptions, openWallet } from "./open-wallet.ts";
 
 /** The outputs that a wallet finds with only the recovery phrase. */
@@ -16,10 +18,16 @@ export interface RestorableOutputs {
  * @throws The same errors as `openWallet` and `sync`.
  */
 export async function listRestorableOutputs(
-  { account, network, connect = {} }: Pick<OpenWalletOptions, "account" | "network" | "connect">,
+  wallet: Pick<OpenWalletOptions, "account" | "network" | "connect">,
   options: { readonly signal?: AbortSignal } = {},
 ): Promise<RestorableOutputs> {
-  await using restored = await openWallet({ account, network, connect });
+  const checked = checkOptions(
+    "listRestorableOutputs",
+    wallet,
+    { account: "custom", network: "custom", connect: "custom" },
+    "the first argument",
+  );
+  await using restored = await openWallet({ ...checked, store: memoryStore() });
   const { blockCount, outputs } = await restored.sync(options);
   return { blockCount, publicKeys: outputs.map(({ txOut }) => txOut.publicKey) };
 }

@@ -5,6 +5,7 @@ import { type ConnectOptions, connectNetwork } from "../connect/connect-network.
 import type { Network } from "../network/network.ts";
 import { account, fundedLedger, invoice } from "../react-native/testing/funded-ledger.ts";
 import { SimulatedPhone } from "../react-native/testing/simulated-phone.ts";
+import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
 import { MOB, QUICKLY } from "../testing/people.ts";
@@ -41,14 +42,17 @@ beforeEach(async () => {
 
 function openWorker(pageLog: typeof log) {
   const { port1, port2 } = new MessageChannel();
-  serveWallets({ connect }, port2);
+  serveWallets({ connect, store: memoryStore() }, port2);
   port2.start();
   onTestFinished(() => port1.close());
   return openInWorker({ account, network, worker: port1, log: pageLog });
 }
 
 const KINDS = [
-  { kind: "direct", open: (given: typeof log) => openWallet({ account, network, connect, log: given }) },
+  {
+    kind: "direct",
+    open: (given: typeof log) => openWallet({ account, network, connect, log: given, store: memoryStore() }),
+  },
   { kind: "worker", open: openWorker },
 ];
 
@@ -102,7 +106,7 @@ test.each(KINDS)("a $kind wallet pays although its log throws or rejects", async
 
 test("logs every request of an existing connection, until the wallet closes", async () => {
   await using connection = connectNetwork(network, connect);
-  const wallet = await openWallet({ account, network: connection, log });
+  const wallet = await openWallet({ account, network: connection, log, store: memoryStore() });
   await wallet.sync();
   await connection.readNodeBlockCount();
   await expect.poll(() => listRequests().length - server.calls.length).toBe(0);
@@ -113,7 +117,7 @@ test("logs every request of an existing connection, until the wallet closes", as
 });
 
 test("balance sends no request while events() runs", async () => {
-  await using wallet = await openWallet({ account, network, connect });
+  await using wallet = await openWallet({ account, network, connect, store: memoryStore() });
   for await (const event of wallet.events({ pollInterval: 3_600_000 })) {
     if (event.type !== "snapshot") continue;
     await wallet.balance();
@@ -139,12 +143,4 @@ test("a React Native wallet keeps a payment's label after a restart, and notes a
   expect(second?.payment).not.toBe(first?.payment);
   expect(listPayments()).toContainEqual({ ...second, state: "void", reason: "discarded" });
   expect(listPayments().at(-1)).toEqual({ ...first, state: "paid" });
-});
-
-test("warns about a log that is not a function", async () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  // @ts-expect-error: the mistake under test.
-  await (await openWallet({ account, network, log: "debug" })).close();
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining("a function such as console.log"));
 });

@@ -85,6 +85,7 @@ describe("a payment", () => {
   test("fails immediately and can be retried if it reached no node", async () => {
     const unreachable = new SdkError("NodeUnavailable", "down", { retryable: true, data: { taken: "no" } });
     const down: LedgerAccess = {
+      isDevnet: true,
       networkState: () => ledger.networkState(),
       blocks: (from, to) => ledger.blocks(from, to),
       provenTxOuts: (indices) => ledger.provenTxOuts(indices),

@@ -1,7 +1,9 @@
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { INTERNALS } from "../internals-key.ts";
 import { followVisibility, pageVisibility, type Visibility } from "../sync/schedule/app-activity.ts";
 import type { EventOptions } from "../wallet/event-stream.ts";
+import { EVENT_OPTIONS } from "../wallet/option-types.ts";
 import { checkMethods } from "./checked-methods.ts";
 import { PageSnapshot } from "./page-snapshot.ts";
 import type { PageWallet } from "./page-wallet.ts";
@@ -65,8 +67,10 @@ export async function createPageWallet(
     },
     // `PageWallet` declares the worker's types for the watcher's arguments, although they are copies.
     watch: methods.watch as PageWallet["watch"],
-    events: async function* (callOptions?: EventOptions) {
-      const app = callOptions?.pollInterval === undefined ? followVisibility(visibility) : undefined;
+    events: async function* (given?: EventOptions) {
+      // A React Native wallet would report the engine's rejection as an outage, and retry it forever.
+      const callOptions = checkOptions("events", given, EVENT_OPTIONS);
+      const app = callOptions.pollInterval === undefined ? followVisibility(visibility) : undefined;
       const options = app === undefined ? callOptions : { activity: app.activity, ...callOptions };
       try {
         for await (const event of await methods.events(options)) yield eventOf(event);

@@ -9,6 +9,8 @@ export { testnet } from "../network/testnet.ts";
 export { parseAmount, parseTokenAmount } from "../parse-amount.ts";
 export { type ErrorOutcome, type PaymentOutcome, readOutcome } from "../payments/model/outcome.ts";
 export { createIdempotencyKey } from "../payments/model/random-key.ts";
+export { memoryStore } from "../store/memory-store.ts";
+export type { Store } from "../store/store.ts";
 export { openWallet, updatedNetwork } from "./open-wallet.ts";
 export type { PageSnapshot } from "./page-snapshot.ts";
 export type { FromWorker, PageWallet, PageWalletOptions } from "./page-wallet.ts";

@@ -1,15 +1,17 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import type { Network } from "../network/network.ts";
 import type { UpdatedNetworkOptions } from "../network/signed-network.ts";
 import type { NetworkUpdate } from "../network/stored-network.ts";
-import { checkOpenOptions } from "../wallet/check-open-options.ts";
+import { shareStore } from "../store/remote-store.ts";
+import { checkOpenOptions, SHARED_OPEN_OPTIONS } from "../wallet/check-open-options.ts";
 import { guardLog } from "../wallet/log-entry.ts";
 import { closed, createPageWallet } from "./create-page-wallet.ts";
 import { Link } from "./link.ts";
 import type { PageWallet, PageWalletOptions } from "./page-wallet.ts";
-import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
+import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED, type WantedWallet } from "./served-wallet.ts";
 
 /**
  * Opens a wallet in a web worker, so that cryptography never blocks the page.
@@ -31,10 +33,11 @@ import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED } from "./served-walle
  * ```
  */
 export async function openWallet(options: PageWalletOptions): Promise<PageWallet> {
-  // The application's own worker may supply the account and the network, so only that worker can check them.
-  const { worker: providedWorker, ...checked } = options?.worker
-    ? options
-    : checkOpenOptions(options, "worker");
+  const {
+    worker: providedWorker,
+    store,
+    ...checked
+  } = checkOpenOptions(options, { ...SHARED_OPEN_OPTIONS, worker: "object" }, "remote");
   const { connect = {} } = checked;
   // A dedicated worker inherits neither kind of proxy. The application sets up the proxy in a worker that it provides.
   if (
@@ -43,7 +46,12 @@ export async function openWallet(options: PageWalletOptions): Promise<PageWallet
   ) {
     throw proxyBypassed();
   }
-  const wanted = { ...checked, log: guardLog(checked.log), subaddresses: [...(checked.subaddresses ?? [])] };
+  const wanted: WantedWallet = {
+    ...checked,
+    store: typeof store === "object" ? shareStore(store) : store,
+    log: guardLog(checked.log),
+    subaddresses: [...(checked.subaddresses ?? [])],
+  };
   // `begin` calls `serveWallet` in the worker, and resolves with its return value.
   return connectWorker(providedWorker, WALLET_WANTED, (link, end) =>
     createPageWallet((onState) => link.begin(wanted, onState) as Promise<ServedWallet>, end),
@@ -78,11 +86,20 @@ export async function updatedNetwork(
   network: Network | string,
   signedFile: string | undefined,
   keys: readonly Uint8Array[],
-  { store, worker, ...options }: UpdatedNetworkOptions & Pick<PageWalletOptions, "store" | "worker"> = {},
+  options: UpdatedNetworkOptions &
+    Pick<PageWalletOptions, "worker"> & {
+      /** The name of the IndexedDB database that stores the accepted file. */
+      readonly store?: string;
+    } = {},
 ): Promise<Network> {
+  const { store, worker, ...checked } = checkOptions("updatedNetwork", options, {
+    store: "string",
+    worker: "object",
+    time: "date",
+  });
   if (typeof network === "string" && worker === undefined && getDefaultProxy() !== undefined)
     throw proxyBypassed();
-  const update: NetworkUpdate = { network, signedFile, keys, options };
+  const update: NetworkUpdate = { network, signedFile, keys, options: checked };
   return connectWorker(worker, NETWORK_WANTED, async (link, end) => {
     // `begin` calls `serveNetworkUpdate` in the worker.
     const newest = (await link.begin(update, store)) as Network;

@@ -6,6 +6,7 @@ import type { Network } from "../network/network.ts";
 import { applyNetworkUpdate, type NetworkUpdate } from "../network/stored-network.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import { memoryStore } from "../store/memory-store.ts";
+import { openRemoteStore } from "../store/remote-store.ts";
 import { type OpenWalletOptions, openWalletWith } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
 import { EventHub, type WalletEvent } from "../wallet/wallet-events.ts";
@@ -14,7 +15,7 @@ import { type ChannelEnd, Link } from "./link.ts";
 import type { PageWalletOptions } from "./page-wallet.ts";
 import { readCode } from "./read-code.ts";
 import type { PageTxOut, SentSnapshot } from "./sent-snapshot.ts";
-import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED } from "./served-wallet.ts";
+import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED, type WantedWallet } from "./served-wallet.ts";
 
 /** The event target that receives a page's messages, normally the worker's global scope. */
 export interface MessageTarget {
@@ -45,7 +46,9 @@ type Fields = Readonly<Record<string, unknown>>;
  * ```
  */
 export function serveWallets(
-  own: OwnOptions | ((wanted: PageWalletOptions) => Promise<OwnOptions>) = {},
+  own:
+    | OwnOptions
+    | ((wanted: Omit<PageWalletOptions, "store"> & { readonly store?: string }) => Promise<OwnOptions>) = {},
   scope: MessageTarget = globalThis,
 ): void {
   const ownFor = typeof own === "function" ? own : async () => own;
@@ -61,9 +64,14 @@ export function serveWallets(
       );
     }
     if (data !== WALLET_WANTED) return;
-    new Link(port, async (wanted: PageWalletOptions, sendState: (state: Fields) => void) =>
-      serveWallet(wanted, await ownFor(wanted), sendState),
-    );
+    new Link(port, async (wanted: WantedWallet, sendState: (state: Fields) => void) => {
+      const { store, ...options } = wanted;
+      return serveWallet(
+        wanted,
+        await ownFor(typeof store === "string" ? { ...options, store } : options),
+        sendState,
+      );
+    });
   });
 }
 
@@ -78,7 +86,7 @@ async function serveNetworkUpdate(update: NetworkUpdate, name: string | undefine
  * @param warmsUp Whether to prepare for the first payment after the first sync. This blocks the current thread.
  */
 export async function serveWallet(
-  { network, store: name, ...wanted }: PageWalletOptions,
+  { network, store: wantedStore, connect, isDefaultStore, ...wanted }: WantedWallet,
   own: OwnOptions,
   sendState: (state: Fields) => void,
   warmsUp = true,
@@ -88,15 +96,21 @@ export async function serveWallet(
     readonly state: Fields;
   }
 > {
-  const store = name === undefined ? undefined : indexedDbStore(name);
+  const store =
+    typeof wantedStore === "string"
+      ? indexedDbStore(wantedStore)
+      : wantedStore && openRemoteStore(wantedStore);
   const events = new EventHub();
+  // The worker's own connection overrides the page's network together with its connection options.
+  const hasOwnConnection = own.network !== undefined && !("consensus" in own.network);
   const options = {
     ...wanted,
-    ...(store === undefined ? {} : { store }),
+    ...(connect && !hasOwnConnection && { connect }),
     ...own,
+    ...(store && own.store === undefined && { store }),
     network: own.network ?? (typeof network === "string" ? await localNetwork({ url: network }) : network),
   };
-  const wallet = await openWalletWith(options, events);
+  const wallet = await openWalletWith(options, events, isDefaultStore);
   let lastSent = wallet.snapshot;
   const notifyChange = () => {
     if (wallet.snapshot === lastSent) return;

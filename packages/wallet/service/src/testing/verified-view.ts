@@ -3,6 +3,7 @@ import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 
 /** Presents an in-memory ledger as verified blocks, so that late addresses need a background scan, which a test can pause. */
 export class VerifiedView implements LedgerAccess {
+  readonly isDevnet = true;
   readonly verifiesBlocks = true;
   readonly networkState: MemoryLedger["networkState"];
   readonly provenTxOuts: MemoryLedger["provenTxOuts"];

@@ -6,6 +6,7 @@ import { SubaddressTable } from "@mobilecoin-ts/transaction";
 import { SCANNED_SUBADDRESSES } from "@mobilecoin-ts/transaction/internal";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 import { isInvoiceIndex } from "./invoice-index.ts";
+import { readField, requireKnownFields } from "../../known-fields.ts";
 
 /** The subaddresses to track: a single index, or the range from `from` to `to - 1`. */
 export type Subaddresses = bigint | IndexRange;
@@ -23,6 +24,15 @@ const INDEX_LIMIT = 1n << 64n;
 
 /** The number of keys derived in one batch. */
 const BATCH_SIZE = 1024n;
+
+/** @throws TypeError unless the value is a subaddress's index or a range of them. */
+export function requireSubaddresses(call: string, value: unknown): void {
+  if (typeof value === "bigint") return;
+  const names = ["from", "to"] satisfies (keyof IndexRange)[];
+  if (names.some((name) => typeof readField(value, name) !== "bigint"))
+    throw new TypeError(`${call}: expected a subaddress such as 7n, or a range such as { from: 10n, to: 20n }`);
+  requireKnownFields(call, value, "a subaddress range", names);
+}
 
 export function rangeOf(subaddresses: Subaddresses): IndexRange {
   return typeof subaddresses === "bigint" ? { from: subaddresses, to: subaddresses + 1n } : subaddresses;

@@ -1,3 +1,5 @@
+import { rejectExtraArguments } from "../../check-options.ts";
+
 // The worker and React Native entry points export this module, so it must not import cryptography.
 
 /**
@@ -21,7 +23,9 @@
  * await wallet.pay({ to: recipient, amount: "12.5 MOB" }, { idempotencyKey });
  * ```
  */
-export function createIdempotencyKey(): string {
+export function createIdempotencyKey(): string;
+export function createIdempotencyKey(...extra: unknown[]): string {
+  rejectExtraArguments("createIdempotencyKey()", extra, "every key is random, so store it with your order");
   return formatRandomKey(crypto.getRandomValues(new Uint8Array(16)));
 }
 

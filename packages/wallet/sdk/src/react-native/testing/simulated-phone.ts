@@ -81,6 +81,7 @@ class SimulatedWebView {
     const send = (data: string) => void this.#step().then(() => this.say(data));
     const channel = new TextChannel(send);
     const network: LedgerAccess = {
+      isDevnet: ledger.isDevnet,
       networkState: () => ledger.networkState(),
       blocks: (...range) => ledger.blocks(...range),
       provenTxOuts: (...indices) => ledger.provenTxOuts(...indices),

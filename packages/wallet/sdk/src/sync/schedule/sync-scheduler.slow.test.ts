@@ -10,6 +10,7 @@ import type { ConnectOptions } from "../../connect/connect-network.ts";
 import { HttpRequests } from "../../network/http/http-requests.ts";
 import { Planner } from "../../payments/plan/planner.ts";
 import { Submission } from "../../payments/submit/submission.ts";
+import { memoryStore } from "../../store/memory-store.ts";
 import { MemoryFogNetwork } from "../../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
 import { FEE, MOB } from "../../testing/people.ts";
@@ -102,6 +103,7 @@ async function follow(
     account,
     network,
     connect: { transport, detectReverts: false, ...connect },
+    store: memoryStore(),
   });
   await wallet.sync();
   const startedAt = performance.now();

@@ -8,7 +8,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { Hc128Rng } from "@mobilecoin-ts/crypto";
 import { type BlockData, blockCodec, makeChildBlock, sampleBlocks } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { openWallet, testnet } from "@mobilecoin-ts/sdk";
+import { memoryStore, openWallet, testnet } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { BlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
@@ -95,9 +95,14 @@ test("a wallet rejects the ledger of a fork, but syncs while no node responds", 
   await using online = await openWallet({
     network: connect(rehearsal, { chain: fork }),
     account: accountKey,
+    store: memoryStore(),
   });
   await expect(online.sync()).rejects.toMatchObject({ code: "LedgerMismatch", retryable: false });
-  await using offline = await openWallet({ network: connect(rehearsal, {}), account: accountKey });
+  await using offline = await openWallet({
+    network: connect(rehearsal, {}),
+    account: accountKey,
+    store: memoryStore(),
+  });
   expect(await offline.catchUp()).toBe(2n);
 });
 

@@ -98,7 +98,7 @@ export class HardwareWallet {
   }
 
   async #run<T>(
-    account: DeviceAccount,
+    { account, accountIndex }: DeviceAccount,
     caller: AbortSignal | undefined,
     operation: Operation<T>,
   ): Promise<T> {
@@ -115,7 +115,7 @@ export class HardwareWallet {
     return this.#queue
       .run(async () => {
         signal.throwIfAborted();
-        await using device = ledgerSigner({ ...account, connect: this.#connect });
+        await using device = ledgerSigner({ account, accountIndex, connect: this.#connect });
         return await operation(device, signal);
       })
       .finally(() => this.#operations--);

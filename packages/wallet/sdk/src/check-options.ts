@@ -1,0 +1,83 @@
+/**
+ * Checks the arguments of public calls that spend nothing, so that none is ignored. Spending calls use `checkCall`. Pages and
+ * hooks load this module, so it must not import cryptography.
+ */
+import { describeNonRecord, isObject, readField, requireKnownFields } from "./known-fields.ts";
+
+type Check = readonly [expected: string, accepts: (value: unknown) => boolean];
+
+const CHECKS = {
+  bigint: ["a bigint, such as 7n", (value) => typeof value === "bigint"],
+  boolean: ["true or false", (value) => typeof value === "boolean"],
+  bytes: ["a Uint8Array", ArrayBuffer.isView],
+  date: ["a Date", (value) => typeof readField(value, "getTime") === "function"],
+  function: ["a function", (value) => typeof value === "function"],
+  list: ["a list", (value) => isObject(value) && Symbol.iterator in value],
+  map: ["a Map", (value) => typeof readField(value, "entries") === "function" && !Array.isArray(value)],
+  number: ["a number", (value) => typeof value === "number" && !Number.isNaN(value)],
+  object: ["an object", (value) => describeNonRecord(value) === undefined],
+  signal: ["an AbortSignal", (value) => typeof readField(value, "aborted") === "boolean"],
+  string: ["a string", (value) => typeof value === "string"],
+} satisfies Record<string, Check>;
+
+/** An option's type. The call itself checks a `custom` value. An `internal` option is neither checked nor listed in errors. */
+type OptionType = keyof typeof CHECKS | "custom" | "internal";
+
+/** The type of every option, so that the type checker keeps the accepted names equal to the declared ones. */
+export type OptionTypes<Options> = { readonly [Name in keyof Options]-?: OptionType };
+
+/**
+ * Returns a copy of a call's options without the undefined and null ones.
+ *
+ * @throws TypeError if the options are neither undefined nor an object, or if a field is unknown or has the wrong type.
+ */
+export function checkOptions<Options extends object>(
+  call: string,
+  options: Options | undefined,
+  types: OptionTypes<NoInfer<Options>>,
+  label?: string,
+): Options;
+export function checkOptions(
+  call: string,
+  options: unknown,
+  types: Readonly<Record<string, OptionType>>,
+  label = "the options",
+): object {
+  const names = Object.keys(types);
+  const listed = names.filter((name) => types[name] !== "internal");
+  requireKnownFields(call, options, label, listed, names);
+
+  const copy: Record<string, unknown> = {};
+  for (const [name, type] of Object.entries(types)) {
+    const value = readField(options, name);
+    if (value === undefined) continue;
+    if (type !== "custom" && type !== "internal") requireType(call, name, type, value);
+    copy[name] = value;
+  }
+  return copy;
+}
+
+/** @throws TypeError if an argument or an option does not have the given type. */
+export function requireType(call: string, name: string, type: keyof typeof CHECKS, value: unknown): void {
+  const [expected, accepts] = CHECKS[type];
+  if (!accepts(value)) throw wrongType(call, name, expected, value);
+}
+
+/** Returns the error for a value of the wrong type. The message omits the value, which may be a secret. */
+export function wrongType(call: string, name: string, expected: string, value: unknown): TypeError {
+  const actual = describeNonRecord(value) ?? "an object";
+  return new TypeError(`${call}: expected \`${name}\` to be ${expected}, got ${actual}`);
+}
+
+/**
+ * Rejects the arguments that follow a call's last parameter, unless the call is the callback of `map` or `Array.from`.
+ *
+ * @param usage The call with its parameters, such as `fileStore(directory)`.
+ * @throws TypeError if one of the arguments is defined.
+ */
+export function rejectExtraArguments(usage: string, extra: readonly unknown[], remedy = "remove it"): void {
+  const isMapped = typeof extra.at(-2) === "number" && Array.isArray(extra.at(-1));
+  const isGenerated = extra.length === 2 && extra[0] === undefined && typeof extra[1] === "number";
+  if (!isMapped && !isGenerated && extra.some((argument) => argument !== undefined))
+    throw new TypeError(`${usage} received an extra argument, which would have no effect; ${remedy}`);
+}
