@@ -8,7 +8,8 @@ import { useChat } from "./react/use-chat.ts";
 import { useHistory } from "./react/use-history.ts";
 import { requestTestFunds } from "./test-funds.ts";
 
-const call = async (target: (...args: never) => unknown, ...args: unknown[]) => Reflect.apply(target, undefined, args);
+const call = async (target: (...args: never) => unknown, ...args: unknown[]) =>
+  Reflect.apply(target, undefined, args);
 
 test("hooks reject options that they would ignore", async () => {
   await expect(call(useBalance, undefined, 1n)).rejects.toThrow("such as { tokenId }, got a bigint");

@@ -24,7 +24,8 @@ const amount = { value: MOB, tokenId: 0n };
 const signal = AbortSignal.abort();
 
 type AnyFunction = (...args: never) => unknown;
-const call = async (target: AnyFunction, args: readonly unknown[], self?: object) => Reflect.apply(target, self, args);
+const call = async (target: AnyFunction, args: readonly unknown[], self?: object) =>
+  Reflect.apply(target, self, args);
 
 test.each<[AnyFunction, unknown[], RegExp]>([
   [localNetwork, [signal], /an object such as \{ url, signal \}, got an AbortSignal/],
@@ -69,14 +70,28 @@ test("a wallet's methods reject what they would ignore", async () => {
   const payment = await wallet.pay({ to: wallet.address, amount }, { idempotencyKey: "order" });
 
   const { sync, catchUp, events, history, payments, paymentRequest, recover, searchSubaddresses } = wallet;
-  for (const method of [sync, catchUp, events, history, payments, paymentRequest, recover, searchSubaddresses]) {
-    await expect(call(method, [{ timeout: 1 }], wallet)).rejects.toThrow(`${method.name}: unknown field \`timeout\``);
-    for (const wrong of [10, "1 MOB", null]) await expect(call(method, [wrong], wallet)).rejects.toThrow(TypeError);
+  for (const method of [
+    sync,
+    catchUp,
+    events,
+    history,
+    payments,
+    paymentRequest,
+    recover,
+    searchSubaddresses,
+  ]) {
+    await expect(call(method, [{ timeout: 1 }], wallet)).rejects.toThrow(
+      `${method.name}: unknown field \`timeout\``,
+    );
+    for (const wrong of [10, "1 MOB", null])
+      await expect(call(method, [wrong], wallet)).rejects.toThrow(TypeError);
   }
   await expect(call(wallet.transaction, ["order", "attempt"], wallet)).rejects.toThrow("got a string");
   await expect(call(history, [{ contacts: { ann: "code" } }], wallet)).rejects.toThrow("to be a Map");
   await expect(call(wallet.addressAt, [7], wallet)).rejects.toThrow(TypeError);
-  expect(await call(wallet.findPayment, [{ receipt: undefined, txHash: payment.txHash }], wallet)).toMatchObject({ payment: { id: "order" } });
+  expect(
+    await call(wallet.findPayment, [{ receipt: undefined, txHash: payment.txHash }], wallet),
+  ).toMatchObject({ payment: { id: "order" } });
 
   const error = await call(payment.confirmed, [{ timeout: 1 }], payment).catch((reason: unknown) => reason);
   expect(String(error)).toContain("confirmed: unknown field `timeout`");

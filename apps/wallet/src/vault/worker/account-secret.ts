@@ -94,5 +94,7 @@ function keyOf(secret: AccountSecret): Uint8Array {
 
 export function walletAccountOf(secret: AccountSecret): WalletAccount {
   if (secret.kind === "viewKeys") return parseViewKeys(secret.file);
-  return secret.kind === "mnemonic" ? { mnemonic: secret.mnemonic, accountIndex: secret.accountIndex } : { rootEntropy: secret.rootEntropy };
+  return secret.kind === "mnemonic"
+    ? { mnemonic: secret.mnemonic, accountIndex: secret.accountIndex }
+    : { rootEntropy: secret.rootEntropy };
 }

@@ -158,8 +158,8 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
   }
 
   return bindToCopy<LedgerSigner>({
-    viewKeys: (call) =>
-      withDevice(call, async (session, account) => {
+    viewKeys: async (call) =>
+      withDevice(checkOptions("viewKeys", call, { signal: "signal", fog: "object", spendPublicKey: "internal" }), async (session, account) => {
         if (call?.fog === undefined) return account;
         expected = new FogViewAccountKey(
           account,

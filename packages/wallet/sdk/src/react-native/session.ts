@@ -59,4 +59,3 @@ export class Session {
     await Promise.allSettled(this.#writes);
   }
 }
-

@@ -7,7 +7,7 @@ import { parseViewKeys } from "../signing/view-keys.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
-import { networkOf, MemoryServer } from "../testing/memory-server.ts";
+import { MemoryServer, networkOf } from "../testing/memory-server.ts";
 import { openWallet as openInWorker } from "../worker/open-wallet.ts";
 import { type OwnOptions, serveWallets } from "../worker/serve-wallets.ts";
 import { openWallet } from "./open-wallet.ts";
@@ -20,7 +20,10 @@ const unreachable = () => Promise.reject(new Error("opening a wallet must not us
 const connect = { transport: () => ({ unary: unreachable, stream: unreachable }) };
 
 /** Opens and closes a wallet with options that the type checker would reject. */
-async function open(options: object, opener: (options: never) => Promise<unknown> = openWallet): Promise<void> {
+async function open(
+  options: object,
+  opener: (options: never) => Promise<unknown> = openWallet,
+): Promise<void> {
   const wallet: AsyncDisposable = await Reflect.apply(opener, undefined, [{ account, ...options }]);
   await wallet[Symbol.asyncDispose]();
 }
@@ -39,8 +42,13 @@ const createCustomLedger = () => Object.assign(new MemoryLedger(), { isDevnet: u
 describe("the store", () => {
   test("is required for a public network, its connection and a custom connection", async () => {
     await using connection = connectNetwork(testnet, connect);
-    for (const options of [{ network: testnet, connect }, { network: connection }, { network: createCustomLedger() }]) {
-      for (const store of [undefined, null]) await expect(open({ ...options, store })).rejects.toThrow(STORE_REQUIRED);
+    for (const options of [
+      { network: testnet, connect },
+      { network: connection },
+      { network: createCustomLedger() },
+    ]) {
+      for (const store of [undefined, null])
+        await expect(open({ ...options, store })).rejects.toThrow(STORE_REQUIRED);
       await open({ ...options, store: memoryStore() });
     }
   });
@@ -88,7 +96,10 @@ describe("the options", () => {
     [{ storageDir: "./wallet" }, /unknown field `storageDir`.*store/],
     [{ readsAnew: true }, /unknown field `readsAnew`.*rescan/],
     [{ account: { entropy }, accountIndex: 1 }, /unknown field `accountIndex` in the options/],
-    [{ account: { entropy, account_index: 1 } }, /`account_index` in `account`; pass only \{ entropy, accountIndex \}/],
+    [
+      { account: { entropy, account_index: 1 } },
+      /`account_index` in `account`; pass only \{ entropy, accountIndex \}/,
+    ],
     [{ account: { mnemonic: account, passphrase: "25th word" } }, /unknown field `passphrase`/],
     [{ account: { mnemonic: account, entropy } }, /unknown field `entropy`/],
     [{ account: { rootEntropy: entropy, accountIndex: 1 } }, /unknown field `accountIndex`/],
@@ -128,13 +139,17 @@ describe("the options", () => {
     const inWorker = (options: object) => open({ network: testnet, ...options }, openInWorker);
     await expect(inWorker({ network: "testnet" })).rejects.toThrow("a devnet's URL");
     await expect(inWorker({ store: {} })).rejects.toThrow("a database's name or a store");
-    await expect(inWorker({ database: "wallet", worker: startWorker({ network }) })).rejects.toThrow("`database`");
+    await expect(inWorker({ database: "wallet", worker: startWorker({ network }) })).rejects.toThrow(
+      "`database`",
+    );
 
     const phone = new SimulatedPhone(network);
     const onPhone = (options: object) => open(options, (given) => phone.open(given));
     await expect(onPhone({ account: Promise.resolve("") })).rejects.toThrow("needs `await`");
     await expect(onPhone({ accountIndex: 1 })).rejects.toThrow("unknown field `accountIndex`");
     await using wallet = await phone.open({ account });
-    await expect(Reflect.apply(wallet.events, wallet, [{ interval: 1 }]).next()).rejects.toThrow("`interval`");
+    await expect(Reflect.apply(wallet.events, wallet, [{ interval: 1 }]).next()).rejects.toThrow(
+      "`interval`",
+    );
   });
 });

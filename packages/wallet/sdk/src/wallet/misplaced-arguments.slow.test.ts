@@ -6,7 +6,6 @@ import { mainnet } from "../network/mainnet.ts";
 import { readOutcome } from "../payments/model/outcome.ts";
 import { SimulatedPhone } from "../react-native/testing/simulated-phone.ts";
 import { parseViewKeys } from "../signing/view-keys.ts";
-import { memoryStore } from "../store/memory-store.ts";
 import { Swaps } from "../swaps/swaps.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB } from "../testing/people.ts";

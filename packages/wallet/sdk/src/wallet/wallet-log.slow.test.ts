@@ -1,6 +1,6 @@
 import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { type ConnectOptions, connectNetwork } from "../connect/connect-network.ts";
 import type { Network } from "../network/network.ts";
 import { account, fundedLedger, invoice } from "../react-native/testing/funded-ledger.ts";

@@ -4,9 +4,9 @@ import { Point } from "@mobilecoin-ts/curve";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { SubaddressTable } from "@mobilecoin-ts/transaction";
 import { SCANNED_SUBADDRESSES } from "@mobilecoin-ts/transaction/internal";
+import { readField, requireKnownFields } from "../../known-fields.ts";
 import { type IndexRange, IndexRanges } from "./index-ranges.ts";
 import { isInvoiceIndex } from "./invoice-index.ts";
-import { readField, requireKnownFields } from "../../known-fields.ts";
 
 /** The subaddresses to track: a single index, or the range from `from` to `to - 1`. */
 export type Subaddresses = bigint | IndexRange;
@@ -30,7 +30,9 @@ export function requireSubaddresses(call: string, value: unknown): void {
   if (typeof value === "bigint") return;
   const names = ["from", "to"] satisfies (keyof IndexRange)[];
   if (names.some((name) => typeof readField(value, name) !== "bigint"))
-    throw new TypeError(`${call}: expected a subaddress such as 7n, or a range such as { from: 10n, to: 20n }`);
+    throw new TypeError(
+      `${call}: expected a subaddress such as 7n, or a range such as { from: 10n, to: 20n }`,
+    );
   requireKnownFields(call, value, "a subaddress range", names);
 }
 
@@ -70,8 +72,6 @@ export class SubaddressBook {
    * @throws TypeError if `gapLimit` is not a bigint, or RangeError if it is negative.
    */
   constructor(account: ViewAccountKey, gapLimit = GAP_LIMIT, known: readonly IndexRange[] = []) {
-    if (typeof gapLimit !== "bigint")
-      throw new TypeError(`expected gapLimit to be a bigint such as 100n, got ${typeof gapLimit}`);
     if (gapLimit < 0n)
       throw new RangeError(`expected gapLimit to be at least 0, got ${gapLimit}; pass 0n to disable it`);
     this.#account = account;
