@@ -159,14 +159,17 @@ export function ledgerSigner(options: LedgerSignerOptions = {}): LedgerSigner {
 
   return bindToCopy<LedgerSigner>({
     viewKeys: async (call) =>
-      withDevice(checkOptions("viewKeys", call, { signal: "signal", fog: "object", spendPublicKey: "internal" }), async (session, account) => {
-        if (call?.fog === undefined) return account;
-        expected = new FogViewAccountKey(
-          account,
-          await readSubaddress(session, account, DEFAULT_SUBADDRESS, call.fog),
-        );
-        return expected;
-      }),
+      withDevice(
+        checkOptions("viewKeys", call, { signal: "signal", fog: "object", spendPublicKey: "internal" }),
+        async (session, account) => {
+          if (call?.fog === undefined) return account;
+          expected = new FogViewAccountKey(
+            account,
+            await readSubaddress(session, account, DEFAULT_SUBADDRESS, call.fog),
+          );
+          return expected;
+        },
+      ),
     subaddressKeys: (index, call) =>
       withDevice(call, (session, account) => readSubaddress(session, account, index, call?.fog)),
     keyImages: (outputs, call) =>
