@@ -52,6 +52,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
       "error.ts",
       "internals-key.ts",
       "known-fields.ts",
+      "check-options.ts",
       "package-copy.ts",
       "prevent-proxy.ts",
       "service-restrictions.ts",

@@ -11,7 +11,8 @@ import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
-import { type ConnectOptions, connectNetwork } from "./connect-network.ts";
+import { connectNetwork } from "./connect-network.ts";
+import type { ConnectOptions } from "./connect-options.ts";
 import type { EnclaveCheck } from "./enclave-check.ts";
 import { httpTransport } from "./http-transport.ts";
 

@@ -4,7 +4,9 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import type { FogResolver, Tx } from "@mobilecoin-ts/transaction";
 import { checkOptions } from "../check-options.ts";
-import { type ConnectOptions, NetworkConnection } from "../connect/connect-network.ts";
+import { NetworkConnection } from "../connect/connect-network.ts";
+import type { ConnectOptions } from "../connect/connect-options.ts";
+import { CONNECT_OPTIONS } from "../connect/connect-options.ts";
 import { MAX_RESPONSE_BYTES } from "../connect/http-transport.ts";
 import { NetworkServices } from "../connect/network-services.ts";
 import { RequestLog } from "../connect/request-log.ts";
@@ -19,7 +21,6 @@ import type {
 import type { Network } from "../network/network.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
-import { CONNECT_OPTIONS } from "../wallet/option-types.ts";
 import { openComparedNodes } from "./compared-nodes.ts";
 import { StoreAccess } from "./store-access.ts";
 

@@ -17,7 +17,7 @@ export class UnsupportedEngine extends Error {}
 /** The functions that an engine offers to the app. */
 export interface EngineServices {
   open(
-    options: Omit<PageWalletOptions, "store" | "worker">,
+    options: WantedWallet,
     store: RemoteStore,
     onState: (state: ReceivedState) => void,
   ): Promise<ServedWallet>;

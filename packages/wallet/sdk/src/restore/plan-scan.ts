@@ -1,7 +1,8 @@
 import { abortable } from "@mobilecoin-ts/runtime";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { checkOptions } from "../check-options.ts";
-import { type ConnectOptions, connectNetwork } from "../connect/connect-network.ts";
+import { connectNetwork } from "../connect/connect-network.ts";
+import type { ConnectOptions } from "../connect/connect-options.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
 import { readLedgerBlock } from "../network/read-ledger-block.ts";

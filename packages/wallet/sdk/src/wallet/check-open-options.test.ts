@@ -1,5 +1,5 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, expectTypeOf, onTestFinished, test } from "vitest";
 import { connectNetwork } from "../connect/connect-network.ts";
 import { testnet } from "../network/testnet.ts";
 import { SimulatedPhone } from "../react-native/testing/simulated-phone.ts";
@@ -9,7 +9,9 @@ import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
 import { openWallet as openInWorker } from "../worker/open-wallet.ts";
+import type { PageWalletOptions } from "../worker/page-wallet.ts";
 import { type OwnOptions, serveWallets } from "../worker/serve-wallets.ts";
+import type { SHARED_OPEN_OPTIONS } from "./check-open-options.ts";
 import { openWallet } from "./open-wallet.ts";
 
 const account = generateMnemonic();
@@ -37,7 +39,7 @@ function startWorker(own: OwnOptions): MessagePort {
 }
 
 /** Returns a connection that does not declare itself a test ledger. */
-const createCustomLedger = () => Object.assign(new MemoryLedger(), { isDevnet: undefined });
+const createCustomLedger = () => Object.defineProperty(new MemoryLedger(), "isDevnet", { value: undefined });
 
 describe("the store", () => {
   test("is required for a public network, its connection and a custom connection", async () => {
@@ -91,6 +93,10 @@ describe("the store", () => {
 
 describe("the options", () => {
   const network = new MemoryLedger();
+
+  expectTypeOf<keyof typeof SHARED_OPEN_OPTIONS | "worker">().toEqualTypeOf<
+    keyof PageWalletOptions | "verifyBlocks"
+  >();
 
   test.each([
     [{ storageDir: "./wallet" }, /unknown field `storageDir`.*store/],

@@ -1,13 +1,10 @@
 /** Checks the options of `openWallet` for JavaScript callers. Pages load this module, so it must not import cryptography. */
 import { checkOptions, type OptionTypes, wrongType } from "../check-options.ts";
+import { CONNECT_OPTIONS } from "../connect/connect-options.ts";
 import { describeNonRecord, readField } from "../known-fields.ts";
-import type { PageWalletOptions } from "../worker/page-wallet.ts";
-import { CONNECT_OPTIONS } from "./option-types.ts";
 
 /** The options that a wallet accepts on every runtime. */
-export const SHARED_OPEN_OPTIONS: OptionTypes<
-  Omit<PageWalletOptions, "worker"> & { verifyBlocks?: boolean }
-> = {
+export const SHARED_OPEN_OPTIONS = {
   network: "custom",
   account: "custom",
   store: "custom",
@@ -19,7 +16,7 @@ export const SHARED_OPEN_OPTIONS: OptionTypes<
   history: "custom",
   tombstoneDistance: "bigint",
   verifyBlocks: "boolean",
-};
+} as const;
 
 /**
  * Returns a copy of the options without those that are undefined or null.

@@ -1,7 +1,8 @@
 import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { type ConnectOptions, connectNetwork } from "../connect/connect-network.ts";
+import { connectNetwork } from "../connect/connect-network.ts";
+import type { ConnectOptions } from "../connect/connect-options.ts";
 import type { Network } from "../network/network.ts";
 import { account, fundedLedger, invoice } from "../react-native/testing/funded-ledger.ts";
 import { SimulatedPhone } from "../react-native/testing/simulated-phone.ts";

@@ -6,7 +6,7 @@ import { systemClock } from "@mobilecoin-ts/runtime";
 import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { SyncOptions } from "../../account/account-source.ts";
-import type { ConnectOptions } from "../../connect/connect-network.ts";
+import type { ConnectOptions } from "../../connect/connect-options.ts";
 import { HttpRequests } from "../../network/http/http-requests.ts";
 import { Planner } from "../../payments/plan/planner.ts";
 import { Submission } from "../../payments/submit/submission.ts";
