@@ -2,7 +2,7 @@ import type { Network } from "../network/network.ts";
 import type { NetworkUpdate } from "../network/stored-network.ts";
 import type { RemoteStore } from "../store/remote-store.ts";
 import type { ChannelEnd } from "../worker/link.ts";
-import type { ReceivedState, ServedWallet } from "../worker/served-wallet.ts";
+import type { ReceivedState, ServedWallet, WantedWallet } from "../worker/served-wallet.ts";
 
 /** A running instance of the SDK, in a WebView or in the app. Closing the channel stops it. */
 export interface Engine {
