@@ -23,6 +23,9 @@ const FOUND_BY_MEMO: Readonly<Record<string, readonly string[]>> = {
   "an invoice and its payment": ["ann/8171102710863339584: 1000000000000 of token 0"],
 };
 
+/** The scenarios that fund a gift. */
+const GIFT_SCENARIOS = ["a gift with a named key", "a gift with a random key"];
+
 describeReleases(
   "on-chain formats",
   (released) => {
@@ -43,7 +46,11 @@ describeReleases(
           const now = await run;
           expect(now.outputs).toHaveLength(outputs.length);
           for (const output of outputs) expect(now.outputs).toContainEqual(expect.objectContaining(output));
-          if (!isResultRandom) expect(now.result).toBe(result);
+          const hasHashedKey = now.outputs.some((output) => output.hasHashedKey);
+          expect(hasHashedKey).toBe(GIFT_SCENARIOS.includes(name));
+          // Releases before 0.12 wrote gifts without a hashed key, whose codes differ.
+          const hasOtherCode = hasHashedKey && !outputs.some((output) => output.hasHashedKey);
+          if (!isResultRandom && !hasOtherCode) expect(now.result).toBe(result);
         });
 
         test("is recognized in the release's blocks, and not repeated", async () => {

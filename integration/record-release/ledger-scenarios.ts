@@ -227,6 +227,11 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   "a cancellation with a random key": { run: cancelPayment(RANDOM) },
   "a gift with a named key": { run: createGift(NAMED) },
   "a gift with a random key": { run: createGift(RANDOM) },
+  "a gift with a hashed key, found after a restore": {
+    prepare: createGift(RANDOM),
+    run: (ledger) =>
+      useWallet(payer, ledger, async ({ gifts }) => (await gifts.list()).map(({ code }) => code).join()),
+  },
   "a gift claim": {
     prepare: createGift(NAMED),
     run: (ledger, code) =>

@@ -1,7 +1,8 @@
 /** Records and replays `ledger-vectors.json`, which holds the blocks that a release wrote for each scenario. */
-import { AccountKey, BURN_VIEW_PRIVATE_KEY } from "@mobilecoin-ts/account";
+import { createHash } from "node:crypto";
+import { AccountKey, BURN_VIEW_PRIVATE_KEY, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { Point } from "@mobilecoin-ts/curve";
+import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { openWallet } from "@mobilecoin-ts/sdk";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import {
@@ -27,6 +28,8 @@ export const blocksSchema = z.array(
 const outputSchema = z.object({
   owner: z.string(),
   spendPublicKey: z.hex(),
+  /** Set for a gift whose one-time key is a hash. Its `spendPublicKey` is that of the gift code subaddress. */
+  hasHashedKey: z.literal(true).optional(),
   publicKey: z.hex().optional(),
   memo: z.hex().optional(),
 });
@@ -76,11 +79,17 @@ export async function readBlocks(ledger: MemoryLedger, first: number): Promise<B
   }));
 }
 
+/** Returns a gift's target key, computed independently of the product. */
+function hashGiftKey({ spendPrivateKey }: AccountKey, publicKey: Uint8Array): Point {
+  const hash = createHash("sha512").update("mobilecoin-ts gift key").update(spendPrivateKey.toBytes());
+  return Point.multiplyBase(Scalar.fromBytesWide(hash.update(publicKey).digest()));
+}
+
 /** Decrypts an output with the protocol's functions alone. Throws if it belongs to none of the scenarios' accounts. */
 function describeOutput({ publicKey, targetKey, maskedAmount, eMemo }: TxOut): z.infer<typeof outputSchema> {
   const owners = Object.entries({ ...ACCOUNTS, burn: { viewPrivateKey: BURN_VIEW_PRIVATE_KEY } });
-  for (const [owner, { viewPrivateKey }] of owners) {
-    const secret = recoverSharedSecret(viewPrivateKey, Point.decode(publicKey));
+  for (const [owner, keys] of owners) {
+    const secret = recoverSharedSecret(keys.viewPrivateKey, Point.decode(publicKey));
     try {
       recoverAmount(maskedAmount!, secret);
     } catch (error) {
@@ -88,9 +97,15 @@ function describeOutput({ publicKey, targetKey, maskedAmount, eMemo }: TxOut): z
       if (error instanceof TransactionError) continue;
       throw error;
     }
+    const target = Point.decode(targetKey);
+    const hasHashedKey = keys instanceof AccountKey && hashGiftKey(keys, publicKey).equals(target);
+    const spendPublicKey = hasHashedKey
+      ? keys.subaddress(GIFT_CODE_SUBADDRESS).spendPublicKey
+      : recoverSubaddressSpendKey(secret, target).encode();
     return {
       owner,
-      spendPublicKey: bytesToHex(recoverSubaddressSpendKey(secret, Point.decode(targetKey)).encode()),
+      spendPublicKey: bytesToHex(spendPublicKey),
+      ...(hasHashedKey && { hasHashedKey }),
       publicKey: bytesToHex(publicKey),
       memo: bytesToHex(decryptMemo(eMemo, secret)),
     };

@@ -85,6 +85,10 @@ export class SyncedLedger implements LedgerView, OwnedView {
   }
 
   /** Returns false, because the model's wallet knows all of its key images. */
+  hasSpendIn(blockIndex: BlockIndex): boolean {
+    return this.maySpendIn(blockIndex);
+  }
+
   awaitsSpendIn(): boolean {
     return false;
   }

@@ -203,6 +203,19 @@ export const MUTATIONS: readonly WalletMutation[] = [
     ],
   },
   {
+    // A wallet that scans the ledger does not recognize a gift's hashed key.
+    name: "lost-gift",
+    violates: "wrongBalance",
+    features: ["gifts"],
+    edits: [
+      {
+        file: `${SDK}/account/state/wallet-state.ts`,
+        find: "findGiftKey(this.#account, txOut) && GIFT_CODE_SUBADDRESS",
+        replace: "undefined",
+      },
+    ],
+  },
+  {
     // A gift claim counts as landed if a third party pays for copies of its outputs.
     name: "copied-claim",
     violates: "falsePaid",

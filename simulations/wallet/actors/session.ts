@@ -170,6 +170,7 @@ export class Session {
       verified: indices(snapshot.unspent),
       unverified: indices(snapshot.unverified),
       fullyScanned: fullyScannedIn(snapshot),
+      isViewOnly: this.parts.custody !== "spendKey",
     };
     this.world.history.balances.push(report);
     return report;

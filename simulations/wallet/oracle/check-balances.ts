@@ -1,5 +1,5 @@
 import { fogUserOf } from "../world/fog-hints.ts";
-import { UNTRACKED } from "../world/parties.ts";
+import { GIFT, UNTRACKED } from "../world/parties.ts";
 import type { History, Violation } from "./history.ts";
 import { sumOf } from "./intent.ts";
 import { describeLeg, type LedgerFacts } from "./read-ledger.ts";
@@ -9,7 +9,7 @@ import { describeLeg, type LedgerFacts } from "./read-ledger.ts";
  * cover.
  */
 export function* checkBalances({ balances }: History, { coins }: LedgerFacts): Iterable<Violation> {
-  for (const { by, blockCount, totals, verified, unverified, fullyScanned } of balances) {
+  for (const { by, blockCount, totals, verified, unverified, fullyScanned, isViewOnly } of balances) {
     const unspent = coins.filter(
       ({ blockIndex, spentIn }) =>
         blockIndex < blockCount && (spentIn === undefined || spentIn >= blockCount),
@@ -22,6 +22,11 @@ export function* checkBalances({ balances }: History, { coins }: LedgerFacts): I
       yield { property: "wrongBalance", message };
     }
     for (const coin of unspent) {
+      if (isViewOnly && coin.holder === GIFT) {
+        if (verified.has(coin.globalIndex) || unverified.has(coin.globalIndex))
+          yield { property: "wrongBalance", message: `${by} is view-only, but counted a gift as its funds` };
+        continue;
+      }
       if (verified.has(coin.globalIndex) || unverified.has(coin.globalIndex)) continue;
       if (coin.value === 0n || coin.holder === UNTRACKED) continue;
       const isVisible = fogUserOf(coin.txOut) !== undefined;

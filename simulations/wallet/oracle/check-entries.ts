@@ -52,7 +52,9 @@ function* checkListing(
     const spent = coins.filter(({ spentIn }) => spentIn === index);
     const isFound = [...received, ...spent].every(
       ({ holder, blockIndex, txOut }) =>
-        holder !== UNTRACKED && (blockIndex < balance.fullyScanned || fogUserOf(txOut) !== undefined),
+        holder !== UNTRACKED &&
+        !(balance.isViewOnly && holder === GIFT) &&
+        (blockIndex < balance.fullyScanned || fogUserOf(txOut) !== undefined),
     );
     const block = {
       history,

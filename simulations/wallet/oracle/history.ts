@@ -105,6 +105,7 @@ export interface BalanceReport {
   readonly unverified: ReadonlySet<bigint>;
   /** The number of blocks for which the wallet claims to know all outputs, including outputs that Fog cannot find. */
   readonly fullyScanned: bigint;
+  readonly isViewOnly: boolean;
 }
 
 /** All entries of `wallet.history`, with the balance at the time. */

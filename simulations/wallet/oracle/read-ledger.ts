@@ -1,6 +1,7 @@
 /** Reads outputs and transactions with the keys of all parties. Uses protocol primitives only, and no SDK code. */
+import { createHash } from "node:crypto";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { Point } from "@mobilecoin-ts/curve";
+import { Point, Scalar } from "@mobilecoin-ts/curve";
 import {
   type Amount,
   keyImageOf,
@@ -15,7 +16,7 @@ import {
   type TxPrefix,
 } from "@mobilecoin-ts/transaction";
 import type { Block } from "../world/ledger.ts";
-import { ACCOUNT, HOLDERS, type Holder } from "../world/parties.ts";
+import { ACCOUNT, GIFT_KEYS, HOLDERS, type Holder } from "../world/parties.ts";
 
 /** An amount that belongs to a holder. */
 export interface Leg extends Amount {
@@ -73,11 +74,13 @@ function tryAllKeys({ publicKey, targetKey, maskedAmount }: TxOut): OpenedOutput
   for (const holders of holdersByViewKey) {
     const sharedSecret = recoverSharedSecret(holders[0]!.viewKey, point);
     const spendKey = recoverSubaddressSpendKey(sharedSecret, target).encode();
-    const holder = holders.find(({ address }) => Buffer.compare(address.spendPublicKey, spendKey) === 0);
+    const gift = findGift(holders, publicKey, target);
+    const holder =
+      gift?.holder ?? holders.find(({ address }) => Buffer.compare(address.spendPublicKey, spendKey) === 0);
     if (holder === undefined || maskedAmount === undefined) continue;
     try {
       const { value, tokenId } = recoverAmount(maskedAmount, sharedSecret);
-      return { holder, value, tokenId, sharedSecret, keyImage: keyImageFor(holder, sharedSecret) };
+      return { holder, value, tokenId, sharedSecret, keyImage: keyImageFor(holder, sharedSecret, gift?.key) };
     } catch (error) {
       if (!(error instanceof TransactionError)) throw error;
     }
@@ -85,10 +88,26 @@ function tryAllKeys({ publicKey, targetKey, maskedAmount }: TxOut): OpenedOutput
   return undefined;
 }
 
-function keyImageFor({ subaddress }: Holder, sharedSecret: Uint8Array): string | undefined {
+/** Returns the holder and the one-time private key of a gift that has a hashed key. */
+function findGift(holders: readonly Holder[], publicKey: Uint8Array, target: Point) {
+  for (const holder of holders) {
+    const spendKey = GIFT_KEYS.get(holder)?.spendPrivateKey.toBytes();
+    if (spendKey === undefined) continue;
+    const hash = createHash("sha512").update("mobilecoin-ts gift key").update(spendKey).update(publicKey);
+    const key = Scalar.fromBytesWide(hash.digest());
+    if (Point.multiplyBase(key).equals(target)) return { holder, key };
+  }
+  return undefined;
+}
+
+function keyImageFor(
+  { subaddress }: Holder,
+  sharedSecret: Uint8Array,
+  giftKey: Scalar | undefined,
+): string | undefined {
   if (subaddress === undefined) return undefined;
   const spendKey = ACCOUNT.subaddressSpendPrivateKey(subaddress);
-  return bytesToHex(keyImageOf(recoverOnetimePrivateKey(sharedSecret, spendKey)));
+  return bytesToHex(keyImageOf(giftKey ?? recoverOnetimePrivateKey(sharedSecret, spendKey)));
 }
 
 export function readLedger(blocks: readonly Block[]): LedgerFacts {

@@ -83,10 +83,18 @@ export const CHAT_ACCOUNTS: readonly ChatAccount[] = [1, 2].flatMap((generation)
 );
 export const CHAT_HOLDERS = CHAT_ACCOUNTS.flatMap(({ main, change }) => [main, change]);
 
+const PARTNER_GIFT = holder("partner-gift", PARTNER_KEYS, GIFT_CODE_SUBADDRESS);
+
+/** The accounts from whose spend keys the gift holders' one-time keys are hashed. */
+export const GIFT_KEYS: ReadonlyMap<Holder, AccountKey> = new Map([
+  [GIFT, ACCOUNT],
+  [PARTNER_GIFT, PARTNER_KEYS],
+]);
+
 export const HOLDERS: readonly Holder[] = [
   ...[MAIN, SAVINGS, UNTRACKED, CHANGE, GIFT, ADVERSARY, ...PAYEES, ...LOOKALIKES, PARTNER, BURN],
   holder("partner-change", PARTNER_KEYS, CHANGE_SUBADDRESS),
-  holder("partner-gift", PARTNER_KEYS, GIFT_CODE_SUBADDRESS),
+  PARTNER_GIFT,
   ...CHAT_HOLDERS,
 ];
 

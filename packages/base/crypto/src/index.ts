@@ -89,6 +89,7 @@ export {
   schnorrkelSign,
   schnorrkelVerify,
 } from "./schnorrkel.ts";
+export { sha512 } from "./sha2.ts";
 export { sha3256 } from "./sha3.ts";
 export { HmacSha512 } from "./sha512-kernel.ts";
 export { Transcript, TranscriptRng, type TranscriptWitness } from "./transcript.ts";

@@ -36,3 +36,4 @@ export {
 } from "./payments/plan/output-planner.ts";
 export { fetchRings, stateForRings } from "./payments/plan/rings.ts";
 export { localSigner } from "./signing/transaction-signer.ts";
+export { GIFT_WARNINGS } from "./signing/view-keys.ts";

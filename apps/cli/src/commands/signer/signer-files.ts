@@ -2,6 +2,7 @@ import { AccountError, addressOfPrintable, type PublicAddress } from "@mobilecoi
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { decodeText } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { GIFT_WARNINGS } from "@mobilecoin-ts/sdk/internal";
 import {
   accountInfoFile,
   reviewSignRequest,
@@ -60,6 +61,7 @@ export async function writeAccountInfo(context: CommandContext, options: SignerO
   const write = resultWriter(options, (json) => accountInfoFile.parse(json) !== undefined, { secret: true });
   await using keys = await keyHolderOf(context, options);
   write(accountInfoFile.format(accountInfoOf(keys.viewKeys, accountIndex(options))));
+  terminal.err.write(`warning: ${GIFT_WARNINGS.possible}\n`);
 }
 
 export async function writeKeyImages(context: CommandContext, options: SyncTxosOptions): Promise<void> {

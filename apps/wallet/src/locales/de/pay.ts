@@ -254,9 +254,6 @@ export const pay: Pick<
       "Geschenke verfallen nicht. Du kannst ein Geschenk stornieren, solange es nicht eingelöst ist.",
     supportedWallets:
       "Das Geschenk wird im Browser eingelöst. Die meisten Wallets für Android, iOS und Desktop können es nicht einlösen.",
-    viewKeyTitle: "Erstelle keine Geschenke, wenn du deinen View-Key weitergegeben hast",
-    viewKeyText:
-      "Wer deinen View-Key und einen Geschenklink hat, auch einen bereits benutzten, kann dein gesamtes Guthaben stehlen.",
     showLink: "Geschenklink anzeigen",
     review: "Prüfen",
     reviewGift: "Geschenk prüfen",
@@ -582,7 +579,10 @@ export const pay: Pick<
 
     exportKeys: "View-Key exportieren",
     exportKeysText:
-      "Wer diese Datei hat, kann alle bisherigen und künftigen Zahlungen an dieses Konto sehen. Diesen Zugriff kannst du nicht widerrufen. Dein Guthaben lässt sich damit nicht ausgeben.",
+      "Wer diese Datei hat, kann alle bisherigen und künftigen Zahlungen an dieses Konto sehen. Diesen Zugriff kannst du nicht widerrufen.",
+    oldGiftsTitle: "Ältere Geschenklinks können dein Guthaben gefährden",
+    oldGiftsText:
+      "Falls dieses Konto je in Version 0.11 oder früher oder in einer anderen App ein Geschenk erstellt hat, kann jeder mit dieser Datei und dem Geschenklink, auch einem bereits benutzten, dein gesamtes Guthaben stehlen. Übertrage dein Guthaben in diesem Fall zuerst auf ein neues Konto.",
     exportKeysReason: "Der View-Key gewährt dauerhaft Einblick in die Zahlungseingänge dieses Kontos.",
     downloadKeys: "View-Key herunterladen",
 

@@ -255,9 +255,6 @@ export const pay: Pick<
     remindHint: "Los regalos no vencen. Puedes cancelar un regalo mientras no se haya canjeado.",
     supportedWallets:
       "El destinatario canjea el regalo en un navegador. La mayoría de las apps para Android, iOS y escritorio no pueden canjearlo.",
-    viewKeyTitle: "No crees regalos si has compartido tu clave de visualización",
-    viewKeyText:
-      "Cualquiera que tenga a la vez tu clave de visualización y un enlace de regalo, aunque ya esté usado, puede llevarse todos tus fondos.",
     showLink: "Mostrar enlace de regalo",
     review: "Revisar",
     reviewGift: "Revisar regalo",
@@ -567,7 +564,10 @@ export const pay: Pick<
 
     exportKeys: "Exportar clave de visualización",
     exportKeysText:
-      "Cualquiera que tenga este archivo puede ver todos los pagos pasados y futuros a esta cuenta, y no podrás revocar ese acceso. Esa persona no puede gastar tus fondos.",
+      "Cualquiera que tenga este archivo puede ver todos los pagos pasados y futuros a esta cuenta, y no podrás revocar ese acceso.",
+    oldGiftsTitle: "Los enlaces de regalo antiguos pueden poner en riesgo tus fondos",
+    oldGiftsText:
+      "Si esta cuenta creó alguna vez un regalo en la versión 0.11 o anterior, o en otra aplicación, cualquiera que tenga este archivo y ese enlace de regalo, aunque ya esté usado, puede llevarse todos tus fondos. En ese caso, mueve primero tus fondos a una cuenta nueva.",
     exportKeysReason:
       "La clave de visualización permite ver de forma permanente los pagos que recibe esta cuenta.",
     downloadKeys: "Descargar clave",

@@ -259,9 +259,6 @@ export const pay: Pick<
     remindHint: "Les cadeaux n’expirent pas. Vous pouvez annuler un cadeau tant qu’il n’a pas été récupéré.",
     supportedWallets:
       "Le destinataire récupère le cadeau dans un navigateur. La plupart des applications pour Android, iOS et ordinateur ne le permettent pas.",
-    viewKeyTitle: "Ne créez pas de cadeau si vous avez partagé votre clé de lecture",
-    viewKeyText:
-      "Toute personne disposant à la fois de votre clé de lecture et d’un lien cadeau, même déjà utilisé, peut s’emparer de tous vos fonds.",
     showLink: "Afficher le lien cadeau",
     review: "Continuer",
     reviewGift: "Récapitulatif du cadeau",
@@ -582,7 +579,10 @@ export const pay: Pick<
 
     exportKeys: "Exporter la clé de lecture",
     exportKeysText:
-      "Toute personne disposant de ce fichier peut voir tous les paiements passés et futurs reçus sur ce compte, et vous ne pouvez pas révoquer cet accès. Elle ne peut pas dépenser vos fonds.",
+      "Toute personne disposant de ce fichier peut voir tous les paiements passés et futurs reçus sur ce compte, et vous ne pouvez pas révoquer cet accès.",
+    oldGiftsTitle: "Les anciens liens cadeaux peuvent mettre vos fonds en danger",
+    oldGiftsText:
+      "Si ce compte a déjà créé un cadeau avec la version 0.11 ou une version antérieure, ou dans une autre application, toute personne disposant de ce fichier et du lien cadeau, même déjà utilisé, peut s’emparer de tous vos fonds. Dans ce cas, transférez d’abord vos fonds vers un nouveau compte.",
     exportKeysReason:
       "La clé de lecture permet de consulter de façon permanente les paiements reçus sur ce compte.",
     downloadKeys: "Télécharger la clé de lecture",

@@ -240,9 +240,6 @@ export const pay: Pick<
     remindHint: "Presentes não expiram. Você pode cancelar um presente enquanto ele não for resgatado.",
     supportedWallets:
       "O destinatário resgata o presente em um navegador. A maioria dos apps para Android, iOS e computador não consegue resgatá-lo.",
-    viewKeyTitle: "Não crie presentes se você compartilhou sua chave de visualização",
-    viewKeyText:
-      "Quem tiver sua chave de visualização junto com um link de presente, mesmo já usado, pode levar todo o seu dinheiro.",
     showLink: "Mostrar link do presente",
     review: "Revisar",
     reviewGift: "Revisar presente",
@@ -549,7 +546,10 @@ export const pay: Pick<
     responseSaved: "Resposta baixada. Importe o arquivo na sua conta de consulta.",
     exportKeys: "Exportar chave de visualização",
     exportKeysText:
-      "Quem tiver este arquivo pode ver todos os pagamentos que esta conta já recebeu e vier a receber, e não é possível revogar esse acesso. Essa pessoa não pode gastar seu dinheiro.",
+      "Quem tiver este arquivo pode ver todos os pagamentos que esta conta já recebeu e vier a receber, e não é possível revogar esse acesso.",
+    oldGiftsTitle: "Links de presente antigos podem pôr seu dinheiro em risco",
+    oldGiftsText:
+      "Se esta conta já criou um presente na versão 0.11 ou anterior, ou em outro aplicativo, quem tiver este arquivo junto com o link desse presente, mesmo já usado, pode levar todo o seu dinheiro. Nesse caso, transfira antes seu dinheiro para uma nova conta.",
     exportKeysReason: "A chave de visualização permite ver para sempre os pagamentos recebidos nesta conta.",
     downloadKeys: "Baixar chave de visualização",
     addViewOnly: "Adicionar conta de consulta",

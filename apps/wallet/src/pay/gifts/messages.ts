@@ -31,8 +31,6 @@ export const messages = defineMessages("pay/gifts", {
   remindHint: "Gifts don’t expire. You can cancel a gift until it’s claimed.",
   supportedWallets:
     "The recipient claims the gift in a browser. Most Android, iOS and desktop wallets can’t claim it.",
-  viewKeyTitle: "Don’t create gifts if you’ve shared your view key",
-  viewKeyText: "Anyone with both your view key and a gift link, even a used one, can take all your funds.",
   showLink: "Show gift link",
   review: "Review",
   reviewGift: "Review gift",

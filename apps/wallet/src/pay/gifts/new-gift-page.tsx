@@ -1,5 +1,5 @@
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
-import { Button, date, Field, go, language, Notice, Page } from "@mobilecoin-ts/ui";
+import { Button, date, Field, go, language, Page } from "@mobilecoin-ts/ui";
 import { useMemo, useState } from "preact/hooks";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { estimateMax } from "../../spend/fees.ts";
@@ -107,11 +107,7 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
           onInPieces={setMergeCost}
           onSent={() => go(fundingPath(id), { replace: true })}
           onClose={() => setReviewing(false)}
-        >
-          <Notice tone="warning" title={messages.viewKeyTitle}>
-            {messages.viewKeyText}
-          </Notice>
-        </SpendSheet>
+        />
       )}
     </Page>
   );

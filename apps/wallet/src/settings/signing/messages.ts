@@ -36,7 +36,10 @@ export const messages = defineMessages("settings/signing", {
 
   exportKeys: "Export view key",
   exportKeysText:
-    "Anyone with this file can see all past and future payments to this account, and you can’t revoke that access. They can’t spend your funds.",
+    "Anyone with this file can see all past and future payments to this account, and you can’t revoke that access.",
+  oldGiftsTitle: "Older gift links can put your funds at risk",
+  oldGiftsText:
+    "If this account ever created a gift in version 0.11 or earlier, or in another app, anyone with both that gift link, even a used one, and this file can take all your funds. In that case, move your funds to a new account first.",
   exportKeysReason: "The view key gives permanent access to this account’s incoming payments.",
   downloadKeys: "Download view key",
 

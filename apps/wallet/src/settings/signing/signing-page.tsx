@@ -1,4 +1,4 @@
-import { Button, Page, Section } from "@mobilecoin-ts/ui";
+import { Button, Notice, Page, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { saveFile } from "../../browser/save-file.ts";
 import { ConfirmPassword } from "../../credentials/confirm-password.tsx";
@@ -36,6 +36,9 @@ function ExportViewKey() {
   return (
     <Section title={messages.exportKeys}>
       <p>{messages.exportKeysText}</p>
+      <Notice tone="warning" title={messages.oldGiftsTitle}>
+        {messages.oldGiftsText}
+      </Notice>
       <div>
         <Button icon="download" onClick={() => setConfirming(true)}>
           {messages.downloadKeys}

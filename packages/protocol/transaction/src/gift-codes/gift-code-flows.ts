@@ -42,6 +42,9 @@ export interface PreparedGiftCode {
 /**
  * Prepares a transaction that funds a gift code. The remainder goes to a change output whose memo refers to the gift.
  *
+ * The gift has the reference's one-time key, so its code and the account's view key together reveal the spend key. The
+ * SDK's `gifts.create` does not have this vulnerability.
+ *
  * @throws TransactionError `InsufficientFunds` (area `giftCode`), `BadInputs` (area `memoBuilder`) if the note is too
  * long, or any error from the transaction builder (area `builder`).
  */
@@ -61,7 +64,7 @@ export function prepareGiftCode(options: GiftCodeFundingOptions): PreparedGiftCo
 
 /**
  * Returns the gift code for an output from `prepareGiftCode`, once that output is in the ledger at `globalIndex`.
- * Anyone who has the gift code can spend the output.
+ * Anyone who has the gift code can spend the output and, with the view key, compute the funder's spend key.
  */
 export function giftCodeOf(
   gift: Pick<BuiltOutput, "sharedSecret">,

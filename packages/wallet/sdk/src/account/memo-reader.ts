@@ -266,6 +266,17 @@ export class MemoReader {
       const gift = { event: "claimed", value } as const;
       add({ kind: "sent", ...unknown, amount, fee: 0n, recipients: 1, gift }, output, []);
     }
+    // A view-only wallet does not hold a gift with a hashed key, so the gift is the rest of its transaction's outflow.
+    const [funding, ...otherSpends] = readings.filter(({ entry }) => entry.kind === "sent");
+    const lacksGift = funding?.source?.memo?.kind === "giftCodeFunding" && funding.entry.gift === undefined;
+    if (lacksGift && otherSpends.length === 0 && unexplained > 0n && !mayHaveSpentMore) {
+      const gift = { event: "funded", value: unexplained } as const;
+      readings[readings.indexOf(funding)] = {
+        ...funding,
+        entry: { ...funding.entry, amount: unexplained, gift },
+      };
+      unexplained = 0n;
+    }
     const explained = new Set(readings.flatMap(({ created }) => created));
     const rest = received.filter((output) => !explained.has(output));
     if (unexplained > 0n)

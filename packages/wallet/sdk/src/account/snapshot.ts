@@ -1,3 +1,4 @@
+import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
 import { preventProxy } from "../prevent-proxy.ts";
@@ -5,7 +6,7 @@ import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import { readTokenId } from "../token-id.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { attachToken, NO_BALANCE } from "./no-balance.ts";
-import type { UnverifiedTxOut, WalletTxOut } from "./outputs/wallet-tx-out.ts";
+import { isGift, type UnverifiedTxOut, type WalletTxOut } from "./outputs/wallet-tx-out.ts";
 import { groupPaidRequests, type RequestPayment } from "./paid-requests.ts";
 import { type Coverage, limitCoverage } from "./state/coverage.ts";
 
@@ -261,9 +262,17 @@ export function takeSnapshot(
   isReserved: (output: WalletTxOut) => boolean,
   consensusHeight = 0n,
 ): Snapshot {
-  const { blockCount, coverage, revision, tokenIds, unverified } = source.outputs;
+  const { blockCount, coverage, revision, tokenIds } = source.outputs;
+  // A view-only wallet cannot tell whether a gift with a hashed key has been claimed, so it counts no gift as its funds.
+  const selectFunds = <Output extends UnverifiedTxOut>(outputs: readonly Output[]) =>
+    account instanceof AccountKey || !outputs.some(isGift)
+      ? outputs
+      : outputs.filter((output) => !isGift(output));
+  const unverified = selectFunds(source.outputs.unverified);
+  const readOutputs = source.outputs.captureOutputs();
+  let outputs: readonly WalletTxOut[] | undefined;
   const untracked = [
-    ...source.outputs.listUnclaimed().map(({ spendPublicKey }) => spendPublicKey),
+    ...source.outputs.listUntracked().map(({ spendPublicKey }) => spendPublicKey),
     ...source.outputs.unqueried.map((index) => viewKeyOf(account).subaddressSpendPublicKey(index).encode()),
   ];
   return new Snapshot({
@@ -271,9 +280,12 @@ export function takeSnapshot(
     untrackedSubaddresses: [...new Set(untracked.map((key) => bytesToHex(key)))],
     heights:
       source.heights.known < consensusHeight ? { ...source.heights, known: consensusHeight } : source.heights,
-    outputs: source.outputs.captureOutputs(),
+    outputs: () => {
+      outputs ??= selectFunds(readOutputs());
+      return outputs;
+    },
     isPaged: source.outputs.history.isPaged,
-    unspent: source.outputs.unspent(),
+    unspent: selectFunds(source.outputs.unspent()),
     spendable: new Set(source.outputs.spendable().filter((output) => !isReserved(output))),
   });
 }

@@ -4,10 +4,10 @@ import { Point } from "@mobilecoin-ts/curve";
 import {
   type Amount,
   type BlockIndex,
-  giftCodeOf,
   giftCodeShortHash,
   recoverSharedSecret,
 } from "@mobilecoin-ts/transaction";
+import { recoverOwnKey } from "@mobilecoin-ts/transaction/internal";
 import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import type { PaymentContext } from "../payments/context.ts";
@@ -95,8 +95,9 @@ async function readNote(outputs: OwnedOutputs, { blockIndex, txOut }: WalletTxOu
   return "";
 }
 
-function codeOf(account: AccountKey, { txOut, globalIndex }: WalletTxOut): string {
+function codeOf(account: AccountKey, { txOut, globalIndex, subaddressIndex }: WalletTxOut): string {
   const sharedSecret = recoverSharedSecret(account.viewPrivateKey, Point.decode(txOut.publicKey));
-  const giftCode = giftCodeOf({ sharedSecret }, globalIndex, account);
+  const onetimePrivateKey = recoverOwnKey(account, txOut, sharedSecret, subaddressIndex);
+  const giftCode = { globalIndex, onetimePrivateKey, sharedSecret };
   return encodePrintable({ kind: "txOutGiftCode", giftCode });
 }

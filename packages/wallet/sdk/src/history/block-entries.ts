@@ -111,7 +111,7 @@ function mayIncludeChange(
 ): boolean {
   if (kind !== "sent" || fee !== undefined) return false;
   return source.outputs
-    .listUnclaimed()
+    .listUntracked()
     .some((output) => output.blockIndex === blockIndex && output.amount.tokenId === amount.tokenId);
 }
 

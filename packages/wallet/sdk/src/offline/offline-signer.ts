@@ -2,6 +2,7 @@ import type { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { type Amount, TransactionError } from "@mobilecoin-ts/transaction";
+import { findGiftKey } from "@mobilecoin-ts/transaction/internal";
 import {
   reportOfRequest,
   reviewSignRequest,
@@ -15,11 +16,14 @@ import {
   txSignRequestFile,
   txSignResponseFile,
 } from "@mobilecoin-ts/transaction/offline";
+import type { AccountSource } from "../account/account-source.ts";
+import { isGift } from "../account/outputs/wallet-tx-out.ts";
+import { coversAllBlocksThrough } from "../account/state/coverage.ts";
 import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import { SdkError } from "../error.ts";
 import { accountIdOf } from "../payments/signer-files.ts";
 import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
-import { formatViewKeys } from "../signing/view-keys.ts";
+import { formatViewKeysFile, GIFT_WARNINGS } from "../signing/view-keys.ts";
 
 /** A request from a view-only wallet to the wallet that has the spend key. */
 export type SignerRequest =
@@ -49,18 +53,30 @@ type Parsed =
   | { readonly kind: "keyImages"; readonly request: TxoSyncRequest }
   | { readonly kind: "payment"; readonly request: TxSignRequest };
 
-/** Implements `OpenWallet.viewKeysFile`. `outputs` determines the first block to scan. */
-export function viewKeysFileOf(keys: AccountKeys, outputs: OwnedOutputs): string {
+/** Implements `OpenWallet.viewKeysFile`. `source` determines the first block to scan and the warning. */
+export function viewKeysFileOf(keys: AccountKeys, source: AccountSource): string {
   const account = requireSpendKey(keys);
   const { viewPrivateKey, spendPublicKey } = account.viewAccountKey();
   const { defaultSubaddress: address } = account;
-  const firstBlock = firstBlockOf(outputs);
-  return formatViewKeys({
+  const firstBlock = firstBlockOf(source.outputs);
+  const viewKeys = {
     viewPrivate: viewPrivateKey.toBytes(),
     spendPublic: spendPublicKey.encode(),
     ...(address.fogReportUrl === "" ? {} : { address }),
     ...(firstBlock === undefined ? {} : { firstBlock }),
-  });
+  };
+  return formatViewKeysFile(viewKeys, findGiftWarning(account, source));
+}
+
+/** Returns a warning unless the wallet has the account's whole history, and all gifts in it have hashed keys. */
+function findGiftWarning(account: AccountKey, { outputs, heights }: AccountSource): string | undefined {
+  const { blockCount, coverage, history, unverified } = outputs;
+  const known = [...(history.isPaged ? outputs.unspent() : outputs.outputs), ...unverified];
+  if (known.some((output) => isGift(output) && findGiftKey(account, output.txOut) === undefined))
+    return GIFT_WARNINGS.certain;
+  const isSynced = blockCount > 0n && blockCount >= heights.known;
+  const isComplete = isSynced && !history.isPaged && coversAllBlocksThrough(coverage, blockCount - 1n);
+  return isComplete ? undefined : GIFT_WARNINGS.possible;
 }
 
 /**

@@ -40,6 +40,9 @@ export interface CheckedOutputs {
 
 export const KEY_LENGTH = 32;
 
+/** The first token id that a scan finds only on tracked subaddresses. A recovery never drops outputs of such tokens. */
+export const FIRST_FILTERED_TOKEN_ID = 2n ** 32n;
+
 const NO_SUBADDRESSES = new SubaddressTable();
 
 /**

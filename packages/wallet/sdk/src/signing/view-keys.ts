@@ -149,7 +149,8 @@ export function parseViewKeys(text: string): ViewKeys {
  * Serializes view keys in the format of offline signers, which `parseViewKeys` reads.
  *
  * @param keys The account's view keys.
- * @returns The contents of a JSON file, which reveals the account's balance and history.
+ * @returns The contents of a JSON file, which reveals the account's balance and history. The keys do not show whether the
+ * account has made a gift that endangers its spend key, so the file has a `warning` field about such gifts.
  * @example
  * ```ts
  * import { formatViewKeys, type OpenWallet, parseViewKeys } from "@mobilecoin-ts/client";
@@ -160,9 +161,26 @@ export function parseViewKeys(text: string): ViewKeys {
  * const file = formatViewKeys({ ...keys, firstBlock: 0n });
  * ```
  */
-export function formatViewKeys({ viewPrivate, spendPublic, address, firstBlock }: ViewKeys): string {
+export function formatViewKeys(keys: ViewKeys): string {
+  return formatViewKeysFile(keys, GIFT_WARNINGS.possible);
+}
+
+/** The warnings for an exported view key, if the account has made a gift without a hashed key, or may have. */
+export const GIFT_WARNINGS = {
+  certain:
+    "this account has made a gift whose code, together with this view key, reveals the spend key, even after the gift is claimed or cancelled; move the funds to a new account before you share the view key",
+  possible:
+    "if this account has made a gift with release 0.11 or earlier or with other software, its code and this view key together reveal the spend key; in that case, move the funds to a new account before you share the view key",
+} as const;
+
+/** Works like `formatViewKeys`, with the given warning or none. */
+export function formatViewKeysFile(
+  { viewPrivate, spendPublic, address, firstBlock }: ViewKeys,
+  warning: string | undefined,
+): string {
   const keys = mapOf(signerKeys.write({ viewPrivate, spendPublic, address, firstBlock }));
-  return formatJson(new Map([...keys, ["account_index", 0]]));
+  const file = new Map([...keys, ["account_index", 0]]);
+  return formatJson(warning === undefined ? file : new Map([["warning", warning], ...file]));
 }
 
 /**

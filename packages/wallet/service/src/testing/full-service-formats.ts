@@ -228,6 +228,8 @@ export const FULL_SERVICE_RESULTS: Readonly<Record<string, Fact>> = {
   create_payment_request: members({ payment_request_b58: "text" }),
   create_receiver_receipts: members({ receiver_receipts: listOf(receipt) }),
   create_view_only_account_import_request: members({
+    // This member is an extension, like `sync_status`.
+    warning: "text",
     json_rpc_request: members({
       ...{ method: "text", jsonrpc: "text", id: "integer" },
       params: members({

@@ -7,11 +7,11 @@ import {
   type Memo,
   memoAuthentication,
   parseMemo,
-  recoverOnetimePrivateKey,
   TransactionError,
   type TxOut,
   type UnmaskedAmount,
 } from "@mobilecoin-ts/transaction";
+import { recoverOwnKey } from "@mobilecoin-ts/transaction/internal";
 import { compactTxOut } from "./compact-tx-out.ts";
 
 /** An output that belongs to the wallet's account. */
@@ -59,10 +59,9 @@ export interface UnclaimedTxOut extends FoundTxOut {
   readonly spendPublicKey: Uint8Array;
 }
 
-/** Returns an owned output, with the key image computed from its subaddress's spend key. */
+/** Returns an owned output, with the key image computed from the spend key. */
 export function ownedTxOut(account: AccountKey, found: FoundTxOut, subaddressIndex: bigint): WalletTxOut {
-  const spendPrivateKey = account.subaddressSpendPrivateKey(subaddressIndex);
-  const keyImage = keyImageOf(recoverOnetimePrivateKey(found.sharedSecret, spendPrivateKey));
+  const keyImage = keyImageOf(recoverOwnKey(account, found.txOut, found.sharedSecret, subaddressIndex));
   return readTxOut(found, { subaddressIndex, keyImage });
 }
 
@@ -106,7 +105,7 @@ export function isDestinationMemo(memoPayload: Uint8Array): boolean {
   return "totalOutlay" in (readMemo(memoPayload, CHANGE_SUBADDRESS) ?? {});
 }
 
-/** Returns whether an output funds one of the account's gifts. Such outputs are sent to the gift code subaddress. */
+/** Returns whether an output funds one of the account's gifts. All gifts are listed under the gift code subaddress. */
 export function isGift({ subaddressIndex }: UnverifiedTxOut): boolean {
   return subaddressIndex === GIFT_CODE_SUBADDRESS;
 }

@@ -1,6 +1,6 @@
 import { CHANGE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { type BlockCount, type BlockIndex, decryptMemo } from "@mobilecoin-ts/transaction";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { type BlockCount, type BlockIndex, decryptMemo, giftCodeShortHash } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../../error.ts";
 import {
@@ -76,6 +76,10 @@ export abstract class OwnedOutputs {
   readonly #untracked = new Map<string, BlockIndex>();
   /** The lowest block in `#untracked`; undefined if it must be recomputed. */
   #firstUntracked: BlockIndex | undefined;
+  /** The short hashes in the gift funding memos that have been read, by block index. */
+  readonly #giftHashes = new Map<BlockIndex, readonly Uint8Array[]>();
+  /** The blocks that `loadGiftMemos` has read. */
+  readonly #searchedForGifts = new Set<BlockIndex>();
   readonly #tokenIds: Set<bigint>;
   readonly #changeKeys: ChangeKeys;
   /** A cache of subaddress spend public keys, by index. */
@@ -142,7 +146,7 @@ export abstract class OwnedOutputs {
   /** Adds the key images of unverified outputs. @throws SdkError `ForeignAnswer` if the key images are inconsistent. */
   verify(_keyImages: readonly SyncedTxo[]): void {}
 
-  /** @internal Tracks the subaddresses that the memos of the unclaimed outputs reveal. A stored state can have such outputs. */
+  /** @internal Claims the stored unclaimed outputs that are gifts, or whose memos reveal their subaddresses. */
   claimByMemos(): void {}
 
   /** All outputs ever received, oldest first. */
@@ -288,6 +292,31 @@ export abstract class OwnedOutputs {
     return [...this.#unclaimed.values()].filter(({ amount }) => amount.value > 0n);
   }
 
+  /**
+   * @internal Works like `listUnclaimed`, but omits gifts. Without the spend key, a gift stays unclaimed, and only the memo
+   * of its transaction's change identifies it.
+   */
+  listUntracked(): UnclaimedTxOut[] {
+    return this.listUnclaimed().filter(
+      ({ blockIndex, txOut }) =>
+        !this.#giftHashes
+          .get(blockIndex)
+          ?.some((hash) => equalBytes(hash, giftCodeShortHash(txOut.publicKey))),
+    );
+  }
+
+  /** @internal Reads the funding memos that `listUntracked` needs from the encoded history. Throws the store's errors. */
+  async loadGiftMemos(): Promise<void> {
+    for (const { blockIndex, txOut, sharedSecret } of this.listUntracked()) {
+      if (blockIndex >= this.blockCount || this.#searchedForGifts.has(blockIndex)) continue;
+      // A gift has an empty memo.
+      const mayBeGift = decryptMemo(txOut.eMemo, sharedSecret).every((byte) => byte === 0);
+      if (!mayBeGift) continue;
+      for (const output of (await this.readBlock(blockIndex))?.received ?? []) this.#noteGift(output);
+      this.#searchedForGifts.add(blockIndex);
+    }
+  }
+
   /** @internal The subaddresses that have received change, but that Fog is not queried for. */
   get unqueried(): readonly bigint[] {
     return [];
@@ -323,10 +352,15 @@ export abstract class OwnedOutputs {
    * have spent nothing. Any earlier output whose key image is unknown counts as a possible spend.
    */
   maySpendIn(blockIndex: BlockIndex): boolean {
-    if (this.history.hasSpendIn(blockIndex)) return true;
+    if (this.hasSpendIn(blockIndex)) return true;
     if (this.#untracked.size === 0) return false;
     this.#firstUntracked ??= [...this.#untracked.values()].reduce(earlier);
     return this.#firstUntracked < blockIndex;
+  }
+
+  /** @internal Returns whether the account is known to have spent an output in this block. */
+  hasSpendIn(blockIndex: BlockIndex): boolean {
+    return this.history.hasSpendIn(blockIndex);
   }
 
   /** @internal Returns whether the unfinished spend checks may change the result of `maySpendIn`. */
@@ -430,6 +464,7 @@ export abstract class OwnedOutputs {
   protected putUnverified(output: UnverifiedTxOut): void {
     this.#unclaimed.delete(bytesToHex(output.txOut.publicKey));
     this.#noteChange(output);
+    this.#noteGift(output);
     this.revise();
     this.#putUntracked({ state: "unverified", output });
   }
@@ -448,6 +483,7 @@ export abstract class OwnedOutputs {
     if (this.#untracked.delete(publicKey)) this.#firstUntracked = undefined;
     this.#tokenIds.add(output.amount.tokenId);
     this.#noteChange(output);
+    this.#noteGift(output);
     if (output.spentIn === undefined) {
       this.#unspent.set(keyImage, output);
       this.#unspentByPublicKey.set(publicKey, output);
@@ -468,6 +504,14 @@ export abstract class OwnedOutputs {
       if (blockIndex < (this.#firstUntracked ?? 0n)) this.#firstUntracked = blockIndex;
     }
     this.#notify(known);
+  }
+
+  #noteGift({ blockIndex, memo }: UnverifiedTxOut): void {
+    if (memo?.kind !== "giftCodeFunding") return;
+    const known = this.#giftHashes.get(blockIndex) ?? [];
+    if (known.some((hash) => equalBytes(hash, memo.giftCodeHash))) return;
+    this.#giftHashes.set(blockIndex, [...known, memo.giftCodeHash]);
+    this.revise();
   }
 
   #noteChange({ subaddressIndex: index, memoPayload }: UnverifiedTxOut): void {

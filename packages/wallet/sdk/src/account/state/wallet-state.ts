@@ -1,6 +1,7 @@
-import { AccountKey, type ViewAccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, GIFT_CODE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, decryptMemo, scanTxOuts } from "@mobilecoin-ts/transaction";
+import { findGiftKey } from "@mobilecoin-ts/transaction/internal";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../../error.ts";
 import { type LedgerState, migrateLedgerState } from "../../migrations/account-state.ts";
@@ -257,10 +258,33 @@ export class WalletState extends OwnedOutputs {
 
   /** @internal */
   override claimByMemos(): void {
+    this.#claimGifts();
     const found = this.listUnclaimed().flatMap(
       (output) => this.#findByMemo(output, output.spendPublicKey) ?? [],
     );
     this.track(found.map(rangeOf));
+  }
+
+  /** Adds the gifts that a view-only wallet or an earlier release has stored as unclaimed. */
+  #claimGifts(): void {
+    const gifts: SubaddressTxOut[] = [];
+    for (const [key, outputs] of this.#unclaimed) {
+      const others: UnclaimedTxOut[] = [];
+      for (const output of outputs) {
+        const { spendPublicKey: _, ...found } = output;
+        const subaddressIndex = this.#findGift(found);
+        if (subaddressIndex === undefined) others.push(output);
+        else gifts.push({ found, subaddressIndex });
+      }
+      if (others.length > 0) this.#unclaimed.set(key, others);
+      else this.#unclaimed.delete(key);
+    }
+    this.#addEarlierOutputs(gifts);
+  }
+
+  /** Returns the gift code subaddress if an output has a hashed gift key, which only the spend key can show. */
+  #findGift({ txOut }: FoundTxOut): bigint | undefined {
+    return this.#account && findGiftKey(this.#account, txOut) && GIFT_CODE_SUBADDRESS;
   }
 
   /** @internal Derives the subaddresses that `apply` needs for these outputs, without blocking the event loop. */
@@ -350,7 +374,7 @@ export class WalletState extends OwnedOutputs {
       if (isNew(output.found.txOut.publicKey, output.found.blockIndex)) this.#addUnverified(output);
     for (const { spendPublicKey, ...found } of unclaimed) {
       if (!isNew(found.txOut.publicKey, found.blockIndex)) continue;
-      const subaddressIndex = this.#subaddresses.find(spendPublicKey);
+      const subaddressIndex = this.#subaddresses.find(spendPublicKey) ?? this.#findGift(found);
       if (subaddressIndex === undefined) this.#addUnclaimed({ ...found, spendPublicKey });
       else this.#addUnverified({ found, subaddressIndex });
     }
@@ -549,7 +573,9 @@ export class WalletState extends OwnedOutputs {
 
   #addFound(found: FoundTxOut, spendPublicKey: Uint8Array): void {
     const subaddressIndex =
-      this.#subaddresses.find(spendPublicKey) ?? this.#trackByMemo(found, spendPublicKey);
+      this.#subaddresses.find(spendPublicKey) ??
+      this.#findGift(found) ??
+      this.#trackByMemo(found, spendPublicKey);
     if (subaddressIndex !== undefined) this.#addOutput(found, subaddressIndex);
     else this.#addUnclaimed({ ...found, spendPublicKey: spendPublicKey.slice() });
   }

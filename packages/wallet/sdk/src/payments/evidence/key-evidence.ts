@@ -2,7 +2,7 @@
  * Determines which payment, if any, was made with an idempotency key, using only the ledger. docs/internals/adr/0009 explains
  * each rule.
  */
-import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";
 import {
@@ -13,7 +13,7 @@ import {
   recoverSubaddressSpendKey,
   type TxOut,
 } from "@mobilecoin-ts/transaction";
-import { readChangeIndex } from "@mobilecoin-ts/transaction/internal";
+import { findGiftKey, readChangeIndex } from "@mobilecoin-ts/transaction/internal";
 import { type LockTerms, readLockTerms } from "../../account/outputs/lock-output.ts";
 import { readMemo } from "../../account/outputs/wallet-tx-out.ts";
 import { coversAllBlocksThrough } from "../../account/state/coverage.ts";
@@ -289,7 +289,11 @@ export class KeyEvidence {
     const { memo, stamp, sharedSecret, payload, hasLockFormat, isScanned } = occupant;
     const outputs = await this.#paidLegs(occupant);
     const fee = memo !== undefined && "fee" in memo ? memo.fee : stamp?.fee || undefined;
-    if (outputs !== undefined) return { blockIndex, outputs, attemptId: undefined, lock: publicKey, fee };
+    if (outputs !== undefined) {
+      const doubt = await this.#examineUnhashedGift(occupant, outputs);
+      if (doubt !== undefined) return doubt === "forged" ? thirdParty : doubt;
+      return { blockIndex, outputs, attemptId: undefined, lock: publicKey, fee };
+    }
     if (!dependsOnKey(this.#payment.terms) || !hasLockFormat) return thirdParty;
 
     await owned.load([blockIndex]);
@@ -306,6 +310,27 @@ export class KeyEvidence {
     if (stamp?.isAuthentic) return "reused";
     // Another device may have spent outputs that this wallet has not found. Only a scan of all blocks rules that out.
     return isScanned ? thirdParty : "contested";
+  }
+
+  /**
+   * Checks that the account itself funded a gift that has its subaddress's one-time key. A view-key holder could create
+   * such an output, and would learn the spend key from its code. Returns undefined if the legs are evidence of payment.
+   */
+  async #examineUnhashedGift(
+    { contents, blockIndex, stamp, isScanned }: Occupant,
+    legs: readonly RecordedOutput[],
+  ): Promise<"forged" | "contested" | undefined> {
+    const gift = legs.find(({ role }) => role === "gift");
+    const txOut = gift && (await contents(gift.publicKey));
+    if (txOut === undefined || this.#hasGiftKey(txOut)) return undefined;
+    const owned = await this.#ledger.owned.load([blockIndex]);
+    if (owned.hasSpendIn(blockIndex)) return undefined;
+    if (isScanned && !owned.maySpendIn(blockIndex)) return "forged";
+    return !isScanned && stamp?.isAuthentic ? undefined : "contested";
+  }
+
+  #hasGiftKey(txOut: TxOut): boolean {
+    return this.#account instanceof AccountKey && findGiftKey(this.#account, txOut) !== undefined;
   }
 
   #statesCancellation({ stamp, amount, payload }: Occupant): boolean {
@@ -341,7 +366,7 @@ export class KeyEvidence {
     if (!stamp.hasSameTerms || !(dependsOnKey(terms) || stamp.isAuthentic)) return undefined;
     const legs = legsOf(this.#account, terms, stamp.fee);
     const keys = this.#keys.legKeys(legs, stamp.variant);
-    const found = await Promise.all(legs.map((leg, i) => findLeg(occupant, leg, keys[i]!)));
+    const found = await Promise.all(legs.map((leg, i) => this.#findLeg(occupant, leg, keys[i]!)));
     return found.every((leg) => leg !== undefined) ? found : undefined;
   }
 
@@ -363,7 +388,7 @@ export class KeyEvidence {
     const found: RecordedOutput[] = [];
     for (const leg of legs) {
       for (const position of positions) {
-        const output = await findLeg(occupant, leg, this.#keys.legacyLegKey(leg, position));
+        const output = await this.#findLeg(occupant, leg, this.#keys.legacyLegKey(leg, position));
         if (output === undefined) continue;
         found.push(output);
         positions.delete(position);
@@ -372,20 +397,23 @@ export class KeyEvidence {
     }
     return positions.size === 0 ? found : undefined;
   }
-}
 
-/**
- * Searches a block for one of a payment's required outputs (a leg). Returns the output only if it has the right amount
- * and the recipient can spend it.
- */
-async function findLeg(
-  { contents }: Occupant,
-  leg: Leg,
-  txPrivateKey: Scalar,
-): Promise<RecordedOutput | undefined> {
-  const keyed = keyedLeg(leg, txPrivateKey);
-  const txOut = await contents(keyed.publicKey);
-  if (txOut === undefined || !equalBytes(txOut.targetKey, keyed.targetKey)) return undefined;
-  const amount = amountOf(txOut, keyed.sharedSecret);
-  return amount?.value === leg.amount.value && amount.tokenId === leg.amount.tokenId ? keyed : undefined;
+  /**
+   * Searches a block for one of a payment's required outputs (a leg). Returns the output only if it has the right amount
+   * and the recipient can spend it. A gift can have either its subaddress's target key or a hashed one.
+   */
+  async #findLeg(
+    { contents }: Occupant,
+    leg: Leg,
+    txPrivateKey: Scalar,
+  ): Promise<RecordedOutput | undefined> {
+    const keyed = keyedLeg(leg, txPrivateKey);
+    const txOut = await contents(keyed.publicKey);
+    if (txOut === undefined) return undefined;
+    const isSpendable =
+      equalBytes(txOut.targetKey, keyed.targetKey) || (leg.role === "gift" && this.#hasGiftKey(txOut));
+    if (!isSpendable) return undefined;
+    const amount = amountOf(txOut, keyed.sharedSecret);
+    return amount?.value === leg.amount.value && amount.tokenId === leg.amount.tokenId ? keyed : undefined;
+  }
 }

@@ -35,6 +35,7 @@ export interface OwnedView
     | "find"
     | "findByPublicKey"
     | "blockOf"
+    | "hasSpendIn"
     | "maySpendIn"
     | "awaitsSpendIn"
     | "changeSpendKeys"

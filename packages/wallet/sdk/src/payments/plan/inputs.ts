@@ -1,3 +1,4 @@
+import { AccountKey } from "@mobilecoin-ts/account";
 import {
   type Amount,
   giftCodeCredentials,
@@ -7,6 +8,7 @@ import {
   type TxOut,
   type TxOutGiftCode,
 } from "@mobilecoin-ts/transaction";
+import { findKeySource } from "@mobilecoin-ts/transaction/internal";
 import type { UnverifiedTxOut, WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import type { ProvenTxOut } from "../../network/ledger-access.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
@@ -56,11 +58,15 @@ export function credentialsOf(
   const txOuts = ring.map(({ txOut }) => txOut);
   const proofs = ring.map(({ proof }) => proof);
   if ("giftCode" in input) return giftCodeCredentials(input.giftCode, txOuts, proofs, 0);
+  const { txOut, subaddressIndex: index } = input;
   return inputCredentials({
     ring: txOuts,
     proofs,
     realIndex: 0,
-    onetimeKeyDeriveData: { kind: "subaddressIndex", index: input.subaddressIndex },
+    onetimeKeyDeriveData:
+      account instanceof AccountKey
+        ? findKeySource(account, txOut, index)
+        : { kind: "subaddressIndex", index },
     opening: { viewPrivateKey: account.viewPrivateKey },
   });
 }

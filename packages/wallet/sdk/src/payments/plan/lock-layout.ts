@@ -127,17 +127,33 @@ export function redirectOutput(
   from: PublicAddress,
   to: PublicAddress,
 ): UnsignedTx {
+  const offset = Point.decode(to.spendPublicKey).subtract(Point.decode(from.spendPublicKey));
+  return replaceTargetKey(unsigned, publicKey, to, (targetKey) =>
+    Point.decode(targetKey).add(offset).encode(),
+  );
+}
+
+/**
+ * Replaces the target key of an output.
+ *
+ * @param address The address that can spend the output afterwards, if there is one.
+ */
+export function replaceTargetKey(
+  unsigned: UnsignedTx,
+  publicKey: Uint8Array,
+  address: PublicAddress | undefined,
+  replace: (targetKey: Uint8Array) => Uint8Array,
+): UnsignedTx {
   const { txPrefix, txOutUnblindingData } = unsigned;
   const at = txPrefix.outputs.findIndex((txOut) => equalBytes(txOut.publicKey, publicKey));
   const txOut = txPrefix.outputs[at]!;
-  const offset = Point.decode(to.spendPublicKey).subtract(Point.decode(from.spendPublicKey));
-  const targetKey = Point.decode(txOut.targetKey).add(offset).encode();
+  const targetKey = replace(txOut.targetKey);
   return {
     ...unsigned,
     txPrefix: { ...txPrefix, outputs: txPrefix.outputs.with(at, { ...txOut, targetKey }) },
     txOutUnblindingData: txOutUnblindingData.with(at, {
       ...txOutUnblindingData[at]!,
-      address: to,
+      address,
       txPrivateKey: undefined,
     }),
   };

@@ -12,6 +12,7 @@ import type {
   PaymentReads,
   PrefetchOptions,
 } from "../../network/ledger-access.ts";
+import { FIRST_FILTERED_TOKEN_ID } from "../../scan/check-outputs.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { LedgerReader } from "../evidence/ledger-reader.ts";
 import { type Attempt, spentKeyImages } from "../journal/attempt.ts";
@@ -377,6 +378,11 @@ export function requireAcceptableFee(fee: bigint, { maxFee }: Pick<Intent, "maxF
 }
 
 function requireClaimable({ amount, tokenId }: Need["terms"], network: NetworkState): void {
+  // A gift's target key belongs to no subaddress, so a scan would miss a gift of such a token.
+  if (tokenId >= FIRST_FILTERED_TOKEN_ID) {
+    const problem = `gifts need a token id below 2^32, got ${tokenId}; send a payment instead`;
+    throw new SdkError("InvalidPayment", problem);
+  }
   const fee = minimumFeeOf(network, tokenId);
   if (amount > fee) return;
   const message = `the gift is too small to claim; it must exceed the fee of ${formatTokenAmount(fee, tokenId)}`;

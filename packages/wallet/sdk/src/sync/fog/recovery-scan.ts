@@ -19,9 +19,6 @@ import { checkedBlocks } from "../../scan/checked-blocks.ts";
 import { fogBlocks } from "./fog-blocks.ts";
 import type { FogOutputs } from "./fog-outputs.ts";
 
-/** The first token id that a scan finds only on tracked subaddresses. A recovery never drops outputs of such tokens. */
-export const FIRST_FILTERED_TOKEN_ID = 2n ** 32n;
-
 /**
  * Runs a recovery scan. It downloads the available blocks before index `to` from Fog ledger, and applies them to the
  * view-only state `scan`. The requests do not depend on the results, so they do not reveal which blocks contain the

@@ -4,8 +4,9 @@ import { entriesOf } from "../../account/archive/spent-history.ts";
 import type { Spends } from "../../account/state/key-image-log.ts";
 import { decodeStoredState } from "../../account/state/stored-state.ts";
 import type { WalletState } from "../../account/state/wallet-state.ts";
+import { FIRST_FILTERED_TOKEN_ID } from "../../scan/check-outputs.ts";
 import { isSameOutput, type KnownTxOut, selectReplaceable } from "./recovery-rules.ts";
-import { FIRST_FILTERED_TOKEN_ID, findFirstScanned, recoveryIsBehind } from "./recovery-scan.ts";
+import { findFirstScanned, recoveryIsBehind } from "./recovery-scan.ts";
 
 const formatKey = ({ txOut }: KnownTxOut) => bytesToHex(txOut.publicKey);
 

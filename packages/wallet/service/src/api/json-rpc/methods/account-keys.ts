@@ -1,5 +1,6 @@
 import { type PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
+import { GIFT_WARNINGS } from "@mobilecoin-ts/sdk/internal";
 import type { AccountOptions, ImportedKeys, ServiceAccount, WalletEngine } from "../../../model/engine.ts";
 import * as about from "../../shared/values/descriptions.ts";
 import {
@@ -125,6 +126,9 @@ function key<T>(wanted: string, decode: (bytes: Uint8Array) => T): Parameter<T> 
     `is not ${wanted}`,
   );
 }
+
+const GIFT_WARNING_DESCRIPTION =
+  "Explains which gift codes reveal the spend key to a holder of the view key.";
 
 const importRequest = model(
   "ImportRequest",
@@ -255,8 +259,14 @@ export const accountKeyMethods = [
   method("create_view_only_account_import_request", "export", {
     summary: "Returns the request that imports an account into another service as view-only.",
     params: { accountId: take.code.describe(about.accountId) },
-    result: { jsonRpcRequest: described(importRequest, "A complete request to send to the other service.") },
-    run: ({ engine }, { accountId }) => ({ jsonRpcRequest: engine.account(accountId) }),
+    result: {
+      jsonRpcRequest: described(importRequest, "A complete request to send to the other service."),
+      warning: described(text, GIFT_WARNING_DESCRIPTION),
+    },
+    run: ({ engine }, { accountId }) => ({
+      jsonRpcRequest: engine.account(accountId),
+      warning: GIFT_WARNINGS.possible,
+    }),
   }),
   method("export_account_secrets", "export", {
     summary:
@@ -264,7 +274,15 @@ export const accountKeyMethods = [
     params: { accountId: take.code.describe(about.accountId) },
     result: {
       accountSecrets: described(accountSecretsModel, about.accountSecrets),
+      warning: described(
+        omitIfUndefined(text),
+        `${GIFT_WARNING_DESCRIPTION} Present only for a view-only account.`,
+      ),
     },
-    run: ({ engine }, { accountId }) => ({ accountSecrets: engine.account(accountId) }),
+    run({ engine }, { accountId }) {
+      const account = engine.account(accountId);
+      const isViewOnly = account.secrets().accountKey === undefined;
+      return { accountSecrets: account, warning: isViewOnly ? GIFT_WARNINGS.possible : undefined };
+    },
   }),
 ];

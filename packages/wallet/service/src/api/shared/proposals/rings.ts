@@ -7,6 +7,7 @@ import {
   inputCredentials,
   type TxOutMembershipProof,
 } from "@mobilecoin-ts/transaction";
+import { findKeySource } from "@mobilecoin-ts/transaction/internal";
 import { notInLedger } from "../../../engine/ledger/ledger-lookups.ts";
 import type { WalletEngine } from "../../../model/engine.ts";
 import type { TakenOffer } from "./tx-proposal.ts";
@@ -63,14 +64,14 @@ async function findInput({ reads, ledger }: WalletEngine, publicKey: Uint8Array)
 /** Returns the credentials for spending an account's output. The output must be the first member of `ring`. */
 export function credentialsOf(
   account: AccountKey,
-  { subaddressIndex }: UnspentTxOut,
+  { txOut, subaddressIndex }: UnspentTxOut,
   ring: readonly ProvenTxOut[],
 ): InputCredentials {
   return inputCredentials({
     ring: ring.map(({ txOut }) => txOut),
     proofs: ring.map(({ proof }) => proof),
     realIndex: 0,
-    onetimeKeyDeriveData: { kind: "subaddressIndex", index: subaddressIndex },
+    onetimeKeyDeriveData: findKeySource(account, txOut, subaddressIndex),
     opening: { viewPrivateKey: account.viewPrivateKey },
   });
 }

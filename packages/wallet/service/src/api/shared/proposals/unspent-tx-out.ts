@@ -1,12 +1,6 @@
 import type { AccountKey } from "@mobilecoin-ts/account";
-import {
-  type Amount,
-  keyImageOf,
-  matchViewKey,
-  recoverOnetimePrivateKey,
-  type TxOut,
-  txOutFromApi,
-} from "@mobilecoin-ts/transaction";
+import { type Amount, keyImageOf, matchViewKey, type TxOut, txOutFromApi } from "@mobilecoin-ts/transaction";
+import { recoverOwnKey } from "@mobilecoin-ts/transaction/internal";
 import { decryptMemo } from "@mobilecoin-ts/transaction/memos";
 import type * as Api from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import type { Txo } from "../../../model/engine.ts";
@@ -58,11 +52,10 @@ export function openUnspentTxOut(
   const match = matchViewKey(txOut, account.viewPrivateKey);
   if (!match.matches) return undefined;
   const { amount, sharedSecret } = match;
-  const spendPrivateKey = account.subaddressSpendPrivateKey(subaddressIndex);
   return {
     txOut,
     subaddressIndex,
-    keyImage: keyImageOf(recoverOnetimePrivateKey(sharedSecret, spendPrivateKey)),
+    keyImage: keyImageOf(recoverOwnKey(account, txOut, sharedSecret, subaddressIndex)),
     amount,
     memoPayload: decryptMemo(txOut.eMemo, sharedSecret),
     attempt: undefined,
