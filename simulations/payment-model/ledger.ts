@@ -84,11 +84,11 @@ export class SyncedLedger implements LedgerView, OwnedView {
     return this.#found.some(({ index, keyImages }) => index === blockIndex && keyImages.length > 0);
   }
 
-  /** Returns false, because the model's wallet knows all of its key images. */
   hasSpendIn(blockIndex: BlockIndex): boolean {
     return this.maySpendIn(blockIndex);
   }
 
+  /** Returns false, because the model's wallet knows all of its key images. */
   awaitsSpendIn(): boolean {
     return false;
   }

@@ -13,7 +13,7 @@ import {
   validateSenderMemo,
 } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../signing/account-keys.ts";
-import { isGift, readMemo, type UnverifiedTxOut } from "./outputs/wallet-tx-out.ts";
+import { type FoundTxOut, isGift, readMemo, type UnverifiedTxOut } from "./outputs/wallet-tx-out.ts";
 
 /** The other party of a payment, according to its memo. */
 export interface Counterparty {
@@ -117,14 +117,20 @@ export class MemoReader {
   readonly #contacts: ReadonlyMap<string, PublicAddress>;
   readonly #names: ReadonlyMap<string, string>;
   readonly #firstUnverified: ReadonlyMap<bigint, BlockIndex>;
+  readonly #unclaimed: readonly FoundTxOut[];
   #changeHash: Uint8Array | undefined;
 
-  /** @param unverified All outputs whose spent status is unknown, oldest first. */
+  /**
+   * @param unverified All outputs whose spent status is unknown, oldest first.
+   * @param unclaimed The outputs of no known subaddress, which include a view-only wallet's gifts.
+   */
   constructor(
     account: AccountKeys,
     contacts: ReadonlyMap<string, PublicAddress>,
     unverified: readonly UnverifiedTxOut[],
+    unclaimed: readonly FoundTxOut[] = [],
   ) {
+    this.#unclaimed = unclaimed;
     this.#account = account;
     this.#contacts = contacts;
     this.#names = new Map(
@@ -236,6 +242,10 @@ export class MemoReader {
       }
       unexplained -= outlay;
       const gift = updateGifts(openGifts, output.memo, received);
+      // A view-only wallet does not hold a gift with a hashed key, so its value leaves the balance immediately.
+      const unheld = gift === undefined ? this.#findUnclaimedGift(output)?.amount.value : undefined;
+      unexplained -= unheld ?? 0n;
+      spentElsewhere -= unheld ?? 0n;
       const entry: MemoEntry = {
         kind: "sent",
         ...common,
@@ -243,6 +253,7 @@ export class MemoReader {
         counterparty: recipientHash && this.identify(recipientHash),
         ...paymentRequestIdOf(memo),
         ...(gift && { gift: { event: gift.event, value: gift.output.amount.value } }),
+        ...(unheld !== undefined && { amount: unheld, gift: { event: "funded", value: unheld } }),
       };
       add(entry, output, gift?.event === "funded" ? [gift.output, output] : [output]);
     }
@@ -266,17 +277,6 @@ export class MemoReader {
       const gift = { event: "claimed", value } as const;
       add({ kind: "sent", ...unknown, amount, fee: 0n, recipients: 1, gift }, output, []);
     }
-    // A view-only wallet does not hold a gift with a hashed key, so the gift is the rest of its transaction's outflow.
-    const [funding, ...otherSpends] = readings.filter(({ entry }) => entry.kind === "sent");
-    const lacksGift = funding?.source?.memo?.kind === "giftCodeFunding" && funding.entry.gift === undefined;
-    if (lacksGift && otherSpends.length === 0 && unexplained > 0n && !mayHaveSpentMore) {
-      const gift = { event: "funded", value: unexplained } as const;
-      readings[readings.indexOf(funding)] = {
-        ...funding,
-        entry: { ...funding.entry, amount: unexplained, gift },
-      };
-      unexplained = 0n;
-    }
     const explained = new Set(readings.flatMap(({ created }) => created));
     const rest = received.filter((output) => !explained.has(output));
     if (unexplained > 0n)
@@ -284,6 +284,17 @@ export class MemoReader {
     if (unexplained < 0n && !mayHaveSpentMore)
       add({ kind: "received", ...unknown, amount: -unexplained }, undefined, rest);
     return readings;
+  }
+
+  /** Returns the unclaimed output to which a change output's funding memo refers, if there is one. */
+  #findUnclaimedGift({ memo, blockIndex, amount }: UnverifiedTxOut): FoundTxOut | undefined {
+    if (memo?.kind !== "giftCodeFunding") return undefined;
+    return this.#unclaimed.find(
+      (gift) =>
+        gift.blockIndex === blockIndex &&
+        gift.amount.tokenId === amount.tokenId &&
+        equalBytes(giftCodeShortHash(gift.txOut.publicKey), memo.giftCodeHash),
+    );
   }
 
   /** Returns the payee's output if a payment's only payee is the account's own change subaddress. */

@@ -1,5 +1,6 @@
 /** The conclusions of docs/internals/adr/0009 about the output that has a lock's public key. */
 import { formatMemo, type TxOut } from "@mobilecoin-ts/transaction";
+import { deriveGiftTargetKey } from "@mobilecoin-ts/transaction/internal";
 import { expect, test, vi } from "vitest";
 import { WalletState } from "../../account/state/wallet-state.ts";
 import { viewKeyOf } from "../../signing/account-keys.ts";
@@ -51,6 +52,7 @@ const lockWithoutMac = (payment = order) =>
   change(new PaymentKeys(viewKeyOf(payer), payment).lockMemo(VARIANT, FEE), 0n);
 const unopenable = (generation = 0) => ({ ...unrelated, publicKey: keys.lockPublicKey(generation) });
 const unopenableLegacyLock = () => ({ ...unrelated, publicKey: legacyLock().publicKey });
+const hashKey = (txOut: TxOut) => ({ ...txOut, targetKey: deriveGiftTargetKey(payer, txOut.publicKey) });
 
 function legs(payment = order, { shortfall = 0n, tokenId = 0n } = {}): TxOut[] {
   const required = legsOf(payer, payment.terms, FEE);
@@ -105,8 +107,15 @@ test.each<[string, () => TxOut[], Scenario, string]>([
   ["copy after a genuine lock", () => [lock(other), lock(order, 1)], {}, "reused, generation 0"],
   ["payment after a contested lock", () => [lockWithoutMac(other), lock(order, 1), ...legs()], { firstBlock: 1n }, "payee 10"],
 
-  ["gift whose change is the lock", () => [change(giftMemo), ...legacyLegs(gift)], { payment: gift }, "gift 10"],
-  ["gift with a destination memo", () => [change(createDestinationMemo(0n)), ...legacyLegs(gift)], { payment: gift }, "gift 10"],
+  ["gift whose change is the lock", () => [change(giftMemo), ...legacyLegs(gift)], { payment: gift, spends: "own" }, "gift 10"],
+  ["gift with a destination memo", () => [change(createDestinationMemo(0n)), ...legacyLegs(gift)], { payment: gift, spends: "own" }, "gift 10"],
+  ["gift with a hashed key", () => [change(giftMemo), ...legacyLegs(gift).map(hashKey)], { payment: gift }, "gift 10"],
+  ["gift with another target key", () => [change(giftMemo), { ...legacyLegs(gift)[0]!, targetKey: unrelated.targetKey }], { payment: gift }, "generation 1"],
+  ["payee with a hashed key", () => [lock(), ...legs().map(hashKey)], {}, "generation 1"],
+  ["unhashed gift without a spend", () => [change(giftMemo), ...legacyLegs(gift)], { payment: gift }, "generation 1"],
+  ["unhashed gift with a MAC, without a spend", () => [lock(gift), ...legs(gift)], { payment: gift }, "generation 1"],
+  ["unhashed gift with a MAC, after unscanned blocks", () => [lock(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "gift 10"],
+  ["unhashed gift without a MAC, after unscanned blocks", () => [lockWithoutMac(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
   ["key that funded a gift", () => [change(giftMemo)], { spends: "own" }, "reused, generation 0"],
   ["claim", () => [lock(claim), ...legs(claim)], claimed, "proceeds 8"],
   ["claim of an unspent gift", () => [lock(claim), ...legs(claim)], { payment: claim, spends: "own" }, "generation 1"],
