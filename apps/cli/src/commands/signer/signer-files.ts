@@ -61,7 +61,7 @@ export async function writeAccountInfo(context: CommandContext, options: SignerO
   const write = resultWriter(options, (json) => accountInfoFile.parse(json) !== undefined, { secret: true });
   await using keys = await keyHolderOf(context, options);
   write(accountInfoFile.format(accountInfoOf(keys.viewKeys, accountIndex(options))));
-  terminal.err.write(`warning: ${GIFT_WARNINGS.possible}\n`);
+  context.terminal.err.write(`warning: ${GIFT_WARNINGS.possible}\n`);
 }
 
 export async function writeKeyImages(context: CommandContext, options: SyncTxosOptions): Promise<void> {
