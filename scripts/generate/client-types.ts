@@ -47,6 +47,9 @@ const CHECKED_CALLS = [
   "POST /webhooks",
 ];
 
+/** The parameters that the client sets itself, because a list reads all of its pages. */
+const PAGING = ["offset", "limit"];
+
 /** The responses that a caller may pass back to the client. */
 const WHOLE_RESPONSES = [
   "Account",
@@ -137,7 +140,11 @@ export function generateFields(rpcDocument: unknown, httpDocument: unknown): str
     const [inner] = allOf ?? anyOf ?? [];
     if (inner !== undefined) return toType(inner);
     if (properties !== undefined)
-      return Object.fromEntries(Object.entries(properties).map(([name, field]) => [name, toType(field)]));
+      return Object.fromEntries(
+        Object.entries(properties)
+          .filter(([name]) => !PAGING.includes(name))
+          .map(([name, field]) => [name, toType(field)]),
+      );
     return tsType === undefined ? z.string().parse([type].flat()[0]) : "integer";
   };
   const findParams = (call: string) =>
@@ -145,7 +152,7 @@ export function generateFields(rpcDocument: unknown, httpDocument: unknown): str
   const parameters = CHECKED_CALLS.map((call) => [call, toType(findParams(call))]);
   const responses = WHOLE_RESPONSES.map((name) => [
     name,
-    Object.keys(node.parse($defs[name]).properties ?? {}),
+    Object.keys(node.parse($defs[name]).properties ?? {}).join(" "),
   ]);
   return format(
     FIELDS_FILE,
@@ -154,7 +161,7 @@ export function generateFields(rpcDocument: unknown, httpDocument: unknown): str
 /** The types of each call's parameters. */
 export const PARAMETERS = ${JSON.stringify(Object.fromEntries(parameters))} as const;
 
-/** The fields of the responses that a caller may pass back. */
+/** The fields of the responses that a caller may pass back, separated by spaces. */
 export const RESPONSE_FIELDS = ${JSON.stringify(Object.fromEntries(responses))} as const;
 `,
   );

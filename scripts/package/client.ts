@@ -110,6 +110,8 @@ async function bundleScripts(
     resolve: { mainFields: ["module"] },
     preserveEntrySignatures: "strict",
     treeshake: { moduleSideEffects: false },
+    // A comment with each module's path would add to the code that a program loads.
+    experimental: { attachDebugInfo: "none" },
     // Entry points keep their `"use client"` directive, and no other module needs one.
     checks: { moduleLevelDirective: false, pluginTimings: false },
     external(specifier, importer, isResolved) {

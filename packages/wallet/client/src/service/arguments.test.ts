@@ -79,7 +79,7 @@ test.for([
   [withdrawals.create, { ...payment, amount: { value: 1n, tokenId: 0n, currency: "usd" } }, "`currency`"],
   [withdrawals.create, { ...payment, amount: { value: 1n, tokenId: 0n, token_id: "1" } }, "`token_id`"],
   [withdrawals.create, { ...payment, amount: { value: 2 ** 60, tokenId: 0n } }, "below 2^53"],
-  [withdrawals.create, { ...payment, amount: 5n }, "got bigint"],
+  [withdrawals.create, { ...payment, amount: 5n }, "got a bigint"],
   [withdrawals.create, { ...payment, status: "new" }, "`status`"],
   [withdrawals.create, { ...payment, input_txo_ids: "a" }, "expected input_txo_ids to be an array"],
   [withdrawals.sweep, { ...sweep, dry_run: "false" }, "expected dry_run to be true or false"],

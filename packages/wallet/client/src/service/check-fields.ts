@@ -8,8 +8,8 @@ const TYPES = {
   string: ["a string", (value) => typeof value === "string"],
   boolean: ["true or false", (value) => typeof value === "boolean"],
   integer: [
-    "a bigint, a number or a decimal string",
-    (value) => ["bigint", "number", "string"].includes(typeof value),
+    "a bigint, a decimal string or a whole number below 2^53",
+    (value) => typeof value === "bigint" || typeof value === "string" || Number.isSafeInteger(value),
   ],
   number: ["a number of at least 0", (value) => typeof value === "number" && value >= 0],
   function: ["a function", (value) => typeof value === "function"],

@@ -1,4 +1,15 @@
-import { readId, readParams, requirePlainHeaders, toAmountJson } from "./arguments.ts";
+import { PARAMETERS } from "./api-fields.ts";
+import {
+  ACCOUNT,
+  INVOICE,
+  RECORDS,
+  readId,
+  readParams,
+  requirePlainHeaders,
+  toAmountJson,
+  WEBHOOK,
+} from "./arguments.ts";
+import { omit } from "./check-fields.ts";
 import type { ServiceClient } from "./client-types.ts";
 import { followFeed, listFeed } from "./feeds.ts";
 import { pageByCursor, pageByOffset } from "./paging.ts";
@@ -33,11 +44,11 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
   return {
     accounts: {
       async create(params = {}, call) {
-        const request = readParams("accounts.create", params);
+        const request = readParams(params, PARAMETERS.create_account, [ACCOUNT]);
         return (await api.method("create_account", request, "account", call, ONCE)).account;
       },
       async import(params, call) {
-        const request = readParams("accounts.import", params);
+        const request = readParams(params, PARAMETERS.import_account, [ACCOUNT]);
         return (await api.method("import_account", request, "account", call, ONCE)).account;
       },
       get: async (id, call) =>
@@ -50,13 +61,13 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
     },
     addresses: {
       async assign(params, call) {
-        const request = readParams("addresses.assign", params);
+        const request = readParams(params, PARAMETERS.assign_address_for_account, RECORDS);
         const isRepeatable = request.subaddress_index !== undefined;
         return (await api.method("assign_address_for_account", request, "address", call, { isRepeatable }))
           .address;
       },
       async *list(params = {}, call) {
-        const filter = readParams("addresses.list", params);
+        const filter = readParams(params, PARAMETERS.get_addresses, RECORDS);
         yield* pageByOffset(
           async (page) =>
             (await api.method("get_addresses", { ...filter, ...page }, "address_map", call)).address_map,
@@ -70,17 +81,17 @@ export function createServiceClient(options: ServiceClientOptions): ServiceClien
     follow: (feed, query, call) => followFeed(api, feed, query, call),
     statements: {
       async get(params, call) {
-        const query = readParams("statements.get", params);
+        const query = readParams(params, omit(PARAMETERS["GET /statement"], "format", "decimal_separator"));
         return api.route("GET /statement", { ...query, format: "json" }, "closing_balances", call);
       },
       async csv(params, call) {
-        const query = readParams("statements.csv", params);
+        const query = readParams(params, omit(PARAMETERS["GET /statement"], "format"));
         return api.download("GET /statement", { ...query, format: "csv" }, call);
       },
     },
     webhooks: {
       async create(params, call) {
-        const request = readParams("webhooks.create", params);
+        const request = readParams(params, omit(PARAMETERS["POST /webhooks"], "redirects"), [WEBHOOK]);
         requirePlainHeaders(request.headers);
         return api.route("POST /webhooks", request, "secret", call, ONCE);
       },
@@ -97,14 +108,17 @@ function bindInvoices(api: Transport): ServiceClient["invoices"] {
       (await api.route(route, { id: readId("invoice", id) }, "invoice", call)).invoice;
   return {
     async create(params, call) {
-      const request = { ...readParams("invoices.create", params), amount: toAmountJson(params.amount) };
+      const request = {
+        ...readParams(params, { ...PARAMETERS["POST /invoices"], amount: "any" }, [INVOICE]),
+        amount: toAmountJson(params.amount),
+      };
       return (await api.route("POST /invoices", request, "invoice", call)).invoice;
     },
     get: callWithId("GET /invoices"),
     cancel: callWithId("POST /invoices/cancel"),
     recheck: callWithId("POST /invoices/recheck"),
     async *list(params = {}, call) {
-      const filter = readParams("invoices.list", params);
+      const filter = readParams(params, omit(PARAMETERS["GET /invoices"], "id", "after"));
       yield* pageByCursor(
         {},
         async (page) => {

@@ -1,52 +1,50 @@
-import { readParams, splitDepositQuery } from "./arguments.ts";
-import { readArgument } from "./check-fields.ts";
-import type { DepositQuery, Feed, FeedEvents, FeedPosition } from "./client-types.ts";
+import type { Routes } from "./api-types.ts";
+import { createDepositFilter, readParams } from "./arguments.ts";
+import { type Fields, readArgument } from "./check-fields.ts";
+import type { DepositQuery, Feed, FeedEvents } from "./client-types.ts";
 import { pageByCursor, type ReadPage } from "./paging.ts";
 import { isTransient, POLL_OPTIONS, type PollOptions, waitToPoll } from "./polling.ts";
 import type { RequestOptions, Transport } from "./transport.ts";
 
-/** Checks a query, and returns the function that reads a page of the feed. */
-type OpenFeed<Event> = (
-  api: Transport,
-  query: DepositQuery,
-  defaults: FeedPosition,
-  call?: RequestOptions,
-) => ReadPage<Event>;
+const POSITION: Fields = { after: "string", redeliver: "boolean" };
+const DEPOSIT_QUERY: Fields = { ...POSITION, account_id: "string", token_id: "integer" };
 
-const FEEDS: { readonly [Name in Feed]: OpenFeed<FeedEvents[Name]> } = {
-  deposits(api, query, defaults, call) {
-    const [position, matches] = splitDepositQuery(query);
-    return async (page) => {
-      const body = await api.route("GET /deposits", toParams(position, defaults, page), "deposits", call);
-      // The page's own cursor also advances past the deposits that do not match.
-      return [body.deposits.filter(matches), body.cursor];
-    };
+type ReadFeed<Event> = (
+  api: Transport,
+  params: Routes["GET /deposits"]["params"],
+  call: RequestOptions | undefined,
+  query: DepositQuery,
+) => ReturnType<ReadPage<Event>>;
+
+const FEEDS: { readonly [Name in Feed]: ReadFeed<FeedEvents[Name]> } = {
+  async deposits(api, params, call, query) {
+    const matches = createDepositFilter(query);
+    const body = await api.route("GET /deposits", params, "deposits", call);
+    // The page's own cursor also advances past the deposits that do not match.
+    return [body.deposits.filter(matches), body.cursor];
   },
-  withdrawals(api, query, defaults, call) {
-    const position = readParams("withdrawals.events", query);
-    return async (page) => {
-      const body = await api.route(
-        "GET /withdrawals",
-        toParams(position, defaults, page),
-        "withdrawals",
-        call,
-      );
-      return [body.withdrawals, body.cursor];
-    };
+  async withdrawals(api, params, call) {
+    const body = await api.route("GET /withdrawals", params, "withdrawals", call);
+    return [body.withdrawals, body.cursor];
   },
-  invoices(api, query, defaults, call) {
-    const position = readParams("invoices.events", query);
-    return async (page) => {
-      const body = await api.route(
-        "GET /invoices/events",
-        toParams(position, defaults, page),
-        "invoice_events",
-        call,
-      );
-      return [body.invoice_events, body.cursor];
-    };
+  async invoices(api, params, call) {
+    const body = await api.route("GET /invoices/events", params, "invoice_events", call);
+    return [body.invoice_events, body.cursor];
   },
 };
+
+/** Checks a query, and returns the function that reads a page of its events. */
+function openFeed<Name extends Feed>(
+  api: Transport,
+  feed: Name,
+  given: DepositQuery,
+  redelivers: boolean,
+  call?: RequestOptions,
+): ReadPage<FeedEvents[Name]> {
+  const query = readParams(given, feed === "deposits" ? DEPOSIT_QUERY : POSITION);
+  const redeliver = String(query.redeliver ?? redelivers);
+  return (page) => FEEDS[feed](api, { ...page, redeliver }, call, query);
+}
 
 /** Yields a feed's events up to its current end. */
 export async function* listFeed<Name extends Feed>(
@@ -55,7 +53,7 @@ export async function* listFeed<Name extends Feed>(
   query: DepositQuery = {},
   options?: RequestOptions,
 ): AsyncGenerator<FeedEvents[Name]> {
-  yield* pageByCursor(query, FEEDS[feed](api, query, { redeliver: false }, options), options);
+  yield* pageByCursor(query, openFeed(api, feed, query, false, options), options);
 }
 
 /** Implements `ServiceClient.follow`. */
@@ -67,8 +65,8 @@ export async function* followFeed<Name extends Feed>(
 ): AsyncGenerator<FeedEvents[Name]> {
   if (!Object.hasOwn(FEEDS, feed))
     throw new TypeError(`expected the feed to be one of ${Object.keys(FEEDS).join(", ")}, got ${feed}`);
-  const options = readArgument(pollOptions, "the options of follow", POLL_OPTIONS);
-  const read = FEEDS[feed](api, query, { redeliver: true }, { signal: options.signal });
+  const options = readArgument(pollOptions, "the options", POLL_OPTIONS);
+  const read = openFeed(api, feed, query, true, { signal: options.signal });
   const readWithRetries: typeof read = async (page) => {
     for (let round = 1; ; round++) {
       try {
@@ -81,9 +79,4 @@ export async function* followFeed<Name extends Feed>(
   };
   for (let { after } = query; ; await waitToPoll(1, options))
     after = yield* pageByCursor({ after }, readWithRetries, options);
-}
-
-/** Returns the query for a page of a feed. */
-function toParams(position: FeedPosition, defaults: FeedPosition, page: Parameters<ReadPage<unknown>>[0]) {
-  return { ...page, redeliver: String(position.redeliver ?? defaults.redeliver) };
 }

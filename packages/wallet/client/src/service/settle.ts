@@ -6,9 +6,17 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 import { isKeyError, readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
 import type { TransactionLog } from "./api-types.ts";
-import { readId, readParams, requireAmountForm, requireKey, toAmountJson } from "./arguments.ts";
+import {
+  PAYMENT,
+  readId,
+  readParams,
+  requireAmountForm,
+  requireKey,
+  toAmountJson,
+  WITHDRAWAL,
+} from "./arguments.ts";
 import { isAmountBug, isRecipientBug } from "./caller-bugs.ts";
-import { createArgumentError, type Fields, readArgument } from "./check-fields.ts";
+import { createArgumentError, type Fields, omit, readArgument } from "./check-fields.ts";
 import type { ServiceClient, Settlement, SettleOptions, WithdrawalRequest } from "./client-types.ts";
 import { ServiceClientError } from "./error.ts";
 import { isTransient, POLL_OPTIONS, waitToPoll } from "./polling.ts";
@@ -26,6 +34,16 @@ const BLOCKED = [
   "LimitExceeded",
   "PayeeNotAllowed",
   "WouldNeedDefragmentation",
+];
+
+/** The options of one attempt, which `settle` chooses itself. */
+const ATTEMPT_OPTIONS = [
+  "fee_value",
+  "fee_token_id",
+  "input_txo_ids",
+  "max_spendable_value",
+  "tombstone_block",
+  "block_version",
 ];
 
 const SETTLE_OPTIONS = { ...POLL_OPTIONS, cancel: "boolean" } satisfies Record<
@@ -159,11 +177,10 @@ const PAID_OTHER_TERMS: Settlement = {
 
 /** Checks the arguments of `settle`, because a programming error must not cancel the withdrawal. @throws TypeError */
 export function readSettlement(params: WithdrawalRequest, settleOptions: SettleOptions) {
-  const options = readArgument(settleOptions, "the options of withdrawals.settle", SETTLE_OPTIONS);
-  const request = readParams(
-    options.cancel ? "withdrawals.settle with cancel" : "withdrawals.settle",
-    params,
-  );
+  const options = readArgument(settleOptions, "the options", SETTLE_OPTIONS);
+  // A cancellation also accepts the request of `withdrawals.create`.
+  const fields = options.cancel ? PAYMENT : omit(PAYMENT, ...ATTEMPT_OPTIONS);
+  const request = readParams(params, { ...fields, recipient_public_address: "any" }, WITHDRAWAL);
   requireKey(request);
   readId("account", request.account_id);
   requireAmount(request.amount, options);

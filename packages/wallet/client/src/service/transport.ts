@@ -51,7 +51,7 @@ export class Transport {
   readonly #headers: Record<string, string> = { "content-type": "application/json" };
 
   constructor(given: ServiceClientOptions) {
-    const options = readArgument(given, "the options of createServiceClient", CLIENT_OPTIONS);
+    const options = readArgument(given, "the options", CLIENT_OPTIONS);
     const url = String(options.url).replace(/(\/wallet\/v2)?\/*$/, "/");
     // The errors of `fetch` would quote a password or an invalid key.
     if (!/^https?:\/\/[^/@]+\//i.test(url))
@@ -182,10 +182,6 @@ function isRetryable(error: unknown): boolean {
 }
 
 /** Converts an integer to the decimal string that the service expects. Other values are returned unchanged. */
-function formatInteger(name: string, value: unknown): unknown {
-  if (typeof value === "number" && !Number.isSafeInteger(value))
-    throw new RangeError(
-      `expected ${name} to be a whole number below 2^53, got ${value}: pass a bigint or a string`,
-    );
+function formatInteger(_name: string, value: unknown): unknown {
   return typeof value === "number" || typeof value === "bigint" ? String(value) : value;
 }

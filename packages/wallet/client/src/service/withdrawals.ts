@@ -1,6 +1,7 @@
 import { readField } from "@mobilecoin-ts/sdk/internal/values";
+import { PARAMETERS } from "./api-fields.ts";
 import type { Methods, TransactionLog } from "./api-types.ts";
-import { readParams, requireKey, toAmountJson } from "./arguments.ts";
+import { PAYMENT, RECORDS, readParams, requireKey, toAmountJson, WITHDRAWAL } from "./arguments.ts";
 import { createArgumentError, readArgument } from "./check-fields.ts";
 import type { ServiceClient, SweepDryRun, SweepParams } from "./client-types.ts";
 import { ServiceClientError } from "./error.ts";
@@ -17,7 +18,7 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
   function sweep(params: SweepParams & { dry_run: true }, call?: RequestOptions): Promise<SweepDryRun>;
   function sweep(params: SweepParams, call?: RequestOptions): Promise<TransactionLog>;
   async function sweep(params: SweepParams & { dry_run?: boolean }, call?: RequestOptions): Promise<unknown> {
-    const request = readParams("withdrawals.sweep", params);
+    const request = readParams(params, PARAMETERS.build_and_submit_sweep);
     const result = await running.run(request, (stopped) =>
       api.method("build_and_submit_sweep", request, request.dry_run ? "quote" : LOG, call, { stopped }),
     );
@@ -29,7 +30,7 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
       return running.run(request, (stopped) => settle(withdrawals, request, options, stopped));
     },
     async create(params, call) {
-      const checked = readParams("withdrawals.create", params);
+      const checked = readParams(params, PAYMENT, WITHDRAWAL);
       requireKey(checked);
       const request = { ...checked, amount: toAmountJson(checked.amount) };
       const result = await running.run(request, (stopped) =>
@@ -39,7 +40,14 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
     },
     sweep,
     get: async (params, call) =>
-      (await api.method("get_transaction_log", readParams("withdrawals.get", params), LOG, call))[LOG],
+      (
+        await api.method(
+          "get_transaction_log",
+          readParams(params, PARAMETERS.get_transaction_log, RECORDS),
+          LOG,
+          call,
+        )
+      )[LOG],
     async cancel(params, call = {}) {
       const stop = (key: unknown) => {
         if (typeof key === "string" && !params.dry_run)
@@ -50,7 +58,7 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
 
       let request: typeof params;
       try {
-        request = readParams("withdrawals.cancel", params);
+        request = readParams(params, PARAMETERS.cancel_transaction, RECORDS);
         readArgument(call, "the request options", REQUEST_OPTIONS);
       } catch (error) {
         if (!(error instanceof TypeError)) throw error;
@@ -63,7 +71,7 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
       return result;
     },
     async *list(params = {}, call) {
-      const filter = readParams("withdrawals.list", params);
+      const filter = readParams(params, PARAMETERS.get_transaction_logs, RECORDS);
       const read = async (page = {}) =>
         (await api.method("get_transaction_logs", { ...filter, ...page }, "transaction_log_map", call))
           .transaction_log_map;
@@ -87,11 +95,9 @@ async function storeStop(
   problem: string,
 ): Promise<TypeError> {
   const message = `no cancellation was sent: ${problem}`;
-  const [account_id, idempotency_key, transaction_log_id] = [
-    "account_id",
-    "idempotency_key",
-    "transaction_log_id",
-  ].map((name) => readField(params, name));
+  const account_id = readField(params, "account_id");
+  const idempotency_key = readField(params, "idempotency_key");
+  const transaction_log_id = readField(params, "transaction_log_id");
   const payment =
     typeof idempotency_key === "string"
       ? { idempotency_key }
