@@ -48,14 +48,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["node.ts"],
   ],
   "packages/wallet/sdk/src": [
-    [
-      "error.ts",
-      "internals-key.ts",
-      "known-fields.ts",
-      "package-copy.ts",
-      "prevent-proxy.ts",
-      "service-restrictions.ts",
-    ],
+    ["error.ts", "internals-key.ts", "known-fields.ts", "package-copy.ts", "prevent-proxy.ts"],
     ["check-options.ts", "token-id.ts"],
     ["store/", "signing/", "scan/"],
     ["account/subaddresses/"],
