@@ -74,3 +74,10 @@ test("accepts the options of one attempt only if it cancels", async () => {
   await expect(settleWith({ fee_value: 1 })).rejects.toThrow("unknown field `fee_value`");
   await expect(settleWith({ fee_value: 1 }, { cancel: true })).rejects.toThrow(SENT);
 });
+
+test.each([
+  [{ idempotency_key: " " }, "needs an idempotency_key"],
+  [{ account_id: undefined }, "the account's id"],
+])("sends nothing for %j, even if it cancels", async (fields, message) => {
+  await expect(settleWith(fields, { cancel: true })).rejects.toThrow(message);
+});
