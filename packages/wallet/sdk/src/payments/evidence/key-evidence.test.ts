@@ -116,6 +116,7 @@ test.each<[string, () => TxOut[], Scenario, string]>([
   ["unhashed gift with a MAC, without a spend", () => [lock(gift), ...legs(gift)], { payment: gift }, "generation 1"],
   ["unhashed gift with a MAC, after unscanned blocks", () => [lock(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "gift 10"],
   ["unhashed gift without a MAC, after unscanned blocks", () => [lockWithoutMac(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
+  ["unhashed gift without a stamp, after unscanned blocks", () => [change(giftMemo), ...legacyLegs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
   ["key that funded a gift", () => [change(giftMemo)], { spends: "own" }, "reused, generation 0"],
   ["claim", () => [lock(claim), ...legs(claim)], claimed, "proceeds 8"],
   ["claim of an unspent gift", () => [lock(claim), ...legs(claim)], { payment: claim, spends: "own" }, "generation 1"],
@@ -204,4 +205,12 @@ test("a verdict that depends on a spend waits for the check of an old output", a
   state.spendChecks.startPass(3n);
   for await (const block of ledger.blocks(3n, 4n)) state.searchBlock(block);
   expect(await readVerdicts()).toEqual([undefined, "open"]);
+});
+
+test("an unhashed gift is contested if an untracked subaddress may have funded it", async () => {
+  const { ledger, source, appendAndSync } = await openLedger();
+  await appendAndSync([createOutput(payer.subaddress(5000n), 20n)]);
+  await appendAndSync([lock(gift), ...legs(gift)]);
+  const verdict = await new KeyEvidence(payer, new LedgerReader(source, ledger), gift).verdict(QUERY);
+  expect([verdict.paid, verdict.key]).toEqual([undefined, "contested"]);
 });
