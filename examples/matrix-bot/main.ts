@@ -22,6 +22,8 @@ const wallet = await openWallet({
   network,
   account: readSetting("RECOVERY_PHRASE"),
   store: fileStore("wallet"),
+  // Fog can invent a payment, so the bot credits only those that it finds in verified blocks.
+  verifyBlocks: true,
 });
 const books = new Books("books.sqlite");
 const domain = user.slice(user.indexOf(":") + 1);

@@ -8,6 +8,7 @@ export const EXCUSED_PROGRAMS: Readonly<Record<string, string>> = {
   "docs/sdk/api/tasks/react.md/block-8.tsx": "receipts-and-requests",
   "docs/sdk/api/tasks/receive.md/block-7.tsx": "receipts-and-requests",
   "docs/sdk/api/tasks/receive.md/block-8.tsx": "receipts-and-requests",
+  "docs/sdk/bot.md": "servers-that-credit-payments",
   "docs/sdk/migrate-chat.md": "receipts-and-requests",
   "docs/sdk/receive.md": "receipts-and-requests",
 };

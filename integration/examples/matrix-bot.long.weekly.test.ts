@@ -59,7 +59,7 @@ test("the Matrix bot's books stay exact after kills, new wallet stores and a rep
   const roomId = await annUser.createRoom();
   async function addMember(user: MatrixUser) {
     await user.call("POST", `/rooms/${roomId}/join`, {});
-    const wallet = parts.use(await openWallet({ network, account: generateMnemonic() }));
+    const wallet = parts.use(await openWallet({ network, account: generateMnemonic(), verifyBlocks: false }));
     await devnet.fund(wallet.address, parseAmount("20 MOB"));
     const send = (room: string, text: string) => user.send(room, PAYMENT_EVENT, { text });
     const chat = openChat(wallet, { domain: SERVER_NAME, user: user.id, send });

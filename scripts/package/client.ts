@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix, relative } from "node:path";
-import { rolldown } from "rolldown";
+import { type Plugin, rolldown } from "rolldown";
 import { licencesOf } from "../apps/licences.ts";
 import { selectCommonFields } from "./manifests.ts";
 import { VERSION_CHECK_FILE } from "./node-version.ts";
@@ -20,6 +20,11 @@ const NODE_ENTRY = "./internal/node";
 
 /** This module is published unbundled, because Rolldown renames `require`, and Metro finds only literal calls. */
 const NATIVE_PEERS = "sdk/react-native/peers.react-native.js";
+
+/** Matches the libraries that the block verifier's packages import for their servers. No code in the client may use them. */
+const SERVER_LIBRARY = /^(?:lmdb|pino|prom-client)(?:\/|$)/;
+
+const S3_CLIENT = "@aws-sdk/client-s3";
 
 const TYPES_DIRECTORY = "types";
 const LIBRARY_PREFIX = "libraries/";
@@ -97,13 +102,17 @@ async function bundleScripts(
   const replaceable = Object.entries(manifest["react-native"] ?? {})
     .flat()
     .map((path) => posix.relative(BUILT_FOLDER, path));
+  // The app's runtime or bundler chooses among these modules, so they keep their paths too.
+  const conditional = Object.values(manifest.imports ?? {})
+    .flatMap((targets) => Object.values(targets))
+    .map((path) => posix.relative(BUILT_FOLDER, path));
   const knownPeers = Object.keys(manifest.peerDependencies ?? {});
   const peers = new Set<string>();
   await using bundle = await rolldown({
     cwd: built,
     input: Object.fromEntries([
       ...entries.map((path) => [path, join(built, CLIENT, path)]),
-      ...replaceable.map((path) => [path, join(built, path)]),
+      ...[...replaceable, ...conditional].map((path) => [path, join(built, path)]),
     ]),
     platform: "neutral",
     // hash-wasm has no `exports` field.
@@ -114,7 +123,9 @@ async function bundleScripts(
     experimental: { attachDebugInfo: "none" },
     // Entry points keep their `"use client"` directive, and no other module needs one.
     checks: { moduleLevelDirective: false, pluginTimings: false },
+    plugins: [omitS3Client()],
     external(specifier, importer, isResolved) {
+      if (specifier.startsWith("#") || SERVER_LIBRARY.test(specifier)) return true;
       if (isResolved) return Boolean(importer) && replaceable.some((path) => join(built, path) === specifier);
       const peer = knownPeers.find((name) => isInPackage(specifier, name));
       if (peer !== undefined) peers.add(peer);
@@ -129,6 +140,10 @@ async function bundleScripts(
     intro: ({ name }) => (entries.includes(name) ? `import "${pathTo(VERSION_CHECK_FILE, name)}";` : ""),
   });
   const chunks = output.filter((file) => file.type === "chunk");
+  const libraries = chunks.flatMap(({ imports, dynamicImports }) => [...imports, ...dynamicImports]);
+  const library = libraries.find((specifier) => SERVER_LIBRARY.test(specifier));
+  if (library !== undefined)
+    throw new Error(`the client package has no dependencies, but its code needs ${library}`);
   const sources = chunks.flatMap(({ moduleIds }) =>
     moduleIds.map((id) => relative(root, id).replaceAll("\\", "/")),
   );
@@ -137,6 +152,17 @@ async function bundleScripts(
     .set(NATIVE_PEERS, readModule(combined.files, NATIVE_PEERS))
     .set("licenses.txt", licencesOf(root, sources));
   return { files, peers };
+}
+
+/** Returns a plugin that replaces the large AWS SDK, which is loaded only for some `s3:` archives, with an error. */
+function omitS3Client(): Plugin {
+  const message =
+    "this S3 archive needs the AWS SDK; list the archive's HTTPS URL, or import openWallet from mobilecoin-ts";
+  return {
+    name: "omit-s3-client",
+    resolveId: (specifier) => (specifier === S3_CLIENT ? { id: "s3-client", moduleSideEffects: true } : null),
+    load: (id) => (id === "s3-client" ? `throw new Error(${JSON.stringify(message)});\nexport {};` : null),
+  };
 }
 
 /**

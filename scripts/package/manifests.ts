@@ -20,7 +20,7 @@ const NODE_TYPES = "@types/node";
 type Entries = Readonly<Record<string, string>>;
 type Peers = "peerDependencies" | "peerDependenciesMeta";
 type Parts = Required<
-  Pick<Manifest, "bin" | "exports" | "react-native" | "dependencies" | "devDependencies" | Peers>
+  Pick<Manifest, "bin" | "exports" | "imports" | "react-native" | "dependencies" | "devDependencies" | Peers>
 >;
 
 /**
@@ -57,6 +57,7 @@ export function combinedManifestFields(root: string): Parts {
       ...Object.fromEntries(entries.map((entry) => [`./${entry}`, locateEntry(entry)])),
       "./package.json": "./package.json",
     },
+    imports: Object.fromEntries(packages.flatMap(listPrivateImports)),
     "react-native": Object.fromEntries(packages.flatMap(listReplacements)),
     dependencies: inOrder(wanted),
     devDependencies: inOrder(Object.entries(tools).filter(([name]) => !wanted.has(name))),
@@ -67,11 +68,24 @@ export function combinedManifestFields(root: string): Parts {
 
 /** Returns a package's React Native overrides, as pairs of paths in the combined package. */
 function listReplacements({ name, manifest }: WorkspacePackage): [string, string][] {
-  const locate = (source: string): string => `./${BUILT_FOLDER}/${name}/${builtPath(source)}`;
   return Object.entries(manifest["react-native"] ?? {}).map(([source, replacement]) => [
-    locate(source),
-    locate(replacement),
+    locateBuilt(name, source),
+    locateBuilt(name, replacement),
   ]);
+}
+
+/** Returns a package's private specifiers, with their modules' paths in the combined package. */
+function listPrivateImports({ name, manifest }: WorkspacePackage): [string, Entries][] {
+  return Object.entries(manifest.imports ?? {}).map(([specifier, targets]) => [
+    specifier,
+    Object.fromEntries(
+      Object.entries(targets).map(([condition, source]) => [condition, locateBuilt(name, source)]),
+    ),
+  ]);
+}
+
+function locateBuilt(name: string, source: string): string {
+  return `./${BUILT_FOLDER}/${name}/${builtPath(source)}`;
 }
 
 const inOrder = (entries: Iterable<readonly [string, string]>): Entries =>
@@ -87,7 +101,7 @@ export function updateRootManifest(root: string): boolean {
   const lockfile = join(root, "package-lock.json");
   const lock = JSON.parse(readFileSync(lockfile, "utf8"));
   const { name, version, license, workspaces } = lock.packages[""];
-  const { exports: _exports, "react-native": _overrides, ...listed } = parts;
+  const { exports: _exports, imports: _imports, "react-native": _overrides, ...listed } = parts;
   lock.packages[""] = { name, version, license, workspaces, ...listed, engines: manifest.engines };
   writeJson(lockfile, lock);
   return true;
@@ -116,6 +130,7 @@ export function selectCommonFields(own: Manifest, root: Manifest): object {
     type,
     engines: root.engines,
     sideEffects,
+    imports: root.imports,
     "react-native": root["react-native"],
     // Yarn must extract the package. Enclaves start without its loader, so they cannot read their bundles from a ZIP file.
     preferUnplugged: true,

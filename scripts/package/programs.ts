@@ -9,7 +9,8 @@ import { join, posix, relative } from "node:path";
 import { transform } from "esbuild";
 import { type OutputChunk, type Plugin, rolldown } from "rolldown";
 import { licencesOf } from "../apps/licences.ts";
-import { addPrelude, type PackageFiles, pathTo } from "./published.ts";
+import { addPrelude, BUILT_FOLDER, type PackageFiles, pathTo } from "./published.ts";
+import { readManifest } from "./workspace.ts";
 
 const PROGRAMS = [
   "cli/main.js",
@@ -100,6 +101,7 @@ await import("${directory}/${posix.basename(path)}");
 
 /** Returns a plugin that loads the package's own modules from `files`, and selects the dependencies to bundle. */
 function createPackagePlugin(root: string, files: PackageFiles): Plugin {
+  const { imports } = readManifest(root);
   return {
     name: "package-files",
     resolveId(specifier, importer) {
@@ -107,6 +109,9 @@ function createPackagePlugin(root: string, files: PackageFiles): Plugin {
       if (!importer.startsWith(OWN) && !isBuiltin(specifier)) return null;
       if (specifier.startsWith("."))
         return { id: posix.join(posix.dirname(importer), specifier), moduleSideEffects: false };
+      const target = imports?.[specifier]?.node;
+      if (target !== undefined)
+        return { id: OWN + posix.relative(BUILT_FOLDER, target), moduleSideEffects: false };
       if (BUNDLED_LIBRARY.test(specifier)) return this.resolve(specifier, join(root, "package.json"));
       return { id: specifier, external: true, moduleSideEffects: false };
     },

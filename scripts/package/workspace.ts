@@ -17,6 +17,8 @@ export interface Manifest {
   readonly browserslist?: readonly string[];
   /** The entry points. In the checkout, entry points and commands refer to TypeScript sources. */
   readonly exports?: Readonly<Record<string, string>>;
+  /** The private specifiers, such as `#verified-blocks`, each with a module for each condition. */
+  readonly imports?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   readonly bin?: Readonly<Record<string, string>>;
   /** The combined package's directories of code, and glob patterns for its other files. Only the root manifest has this field. */
   readonly files?: readonly string[];

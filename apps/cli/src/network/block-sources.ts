@@ -7,6 +7,7 @@ import {
   type PolledBlockSource,
   parseQuorumSet,
 } from "@mobilecoin-ts/ledger-sync";
+import { findRepeatedNode } from "@mobilecoin-ts/ledger-sync/internal";
 import type { QuorumSet } from "@mobilecoin-ts/scp";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
@@ -81,25 +82,9 @@ export function trackQuorum(
   return networkOfPeers(names, quorum);
 }
 
-function requireDistinctServers(uris: readonly ServiceUri[]): void {
-  const seen = new Map<string, ServiceUri>();
-  for (const uri of uris) {
-    const earlier = seen.get(serverOf(uri));
-    if (earlier !== undefined) {
-      throw new CliError(`${earlier} and ${uri} are the same node, which would count twice in the quorum`, {
-        advice: "list each node only once",
-        exitCode: 2,
-      });
-    }
-    seen.set(serverOf(uri), uri);
-  }
-}
-
-/**
- * Returns a name that is equal for different spellings of one server's address. Names are not resolved, because
- * different nodes may share the IP address of a load balancer.
- */
-function serverOf({ useTls, tlsHostnameOverride, host, port }: ServiceUri): string {
-  const name = ((useTls ? tlsHostnameOverride : undefined) ?? host).toLowerCase().replace(/\.$/, "");
-  return `${["127.0.0.1", "[::1]"].includes(name) ? "localhost" : name}:${port}`;
+/** @throws CliError if a node is listed twice */
+export function requireDistinctServers(uris: readonly ServiceUri[]): void {
+  const repetition = findRepeatedNode(uris);
+  if (repetition !== undefined)
+    throw new CliError(repetition, { advice: "list each node only once", exitCode: 2 });
 }

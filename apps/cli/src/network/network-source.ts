@@ -1,17 +1,18 @@
 import { join } from "node:path";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { followLedger, observeLedger, type SyncStall } from "@mobilecoin-ts/ledger-sync";
-import { SYNC_TASK, VerifiedChain } from "@mobilecoin-ts/ledger-sync/internal";
+import { followLedger, observeLedger, parseQuorumSet, type SyncStall } from "@mobilecoin-ts/ledger-sync";
+import { SYNC_TASK } from "@mobilecoin-ts/ledger-sync/internal";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { type Progress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { connectNetwork, type FogAccess, type LedgerAccess, type Network } from "@mobilecoin-ts/sdk";
 import { connectLedger, nodeThreads } from "@mobilecoin-ts/sdk/files";
-import { VerifiedAccess } from "@mobilecoin-ts/sdk/internal";
+import { connectVerifiedBlocks } from "@mobilecoin-ts/sdk/internal/verified-connection";
 import { type Closeable, grpcTransport, type Logger, type MetricsRegistry } from "@mobilecoin-ts/service";
 import { CliError } from "../core/cli-error.ts";
 import { archiveUrl } from "./archive-url.ts";
-import { archivesOf, openBlockSources, peersOf } from "./block-sources.ts";
+import { archivesOf, openBlockSources, peersOf, requireDistinctServers } from "./block-sources.ts";
 import { type LedgerTimes, openLedgerTimes } from "./ledger-times.ts";
+import { readNodeUri } from "./node-connection.ts";
 
 export interface NetworkSourceOptions {
   /**
@@ -113,26 +114,20 @@ function openVerifiedBlocks(network: Network, options: NetworkSourceOptions, log
     );
   }
   const archives = archivesOf(network, options.txSourceUrl);
-  const sources = openBlockSources({ ...peersOf(network), archives: [], quorumSet: options.quorumSet });
-  const stop = new AbortController();
-  const chain = new VerifiedChain({
-    network: sources.network,
-    peers: sources.peers,
-    archives: archives.map((location) => archiveUrl(location)),
-    log,
-    signal: stop.signal,
-  });
-  const connection = connectNetwork(network, { fallbackTransport: grpcTransport, compareNodes: true });
-  const scanThreads = nodeThreads(options.numWorkers);
-  return {
-    access: new VerifiedAccess({ chain, nodes: connection, fog: connection, scanThreads }),
-    archives,
-    syncStall: () => chain.stall,
-    async close() {
-      stop.abort();
-      await connection.close();
-      sources[Symbol.dispose]();
+  requireDistinctServers(peersOf(network).peers.map(readNodeUri));
+  const connection = connectVerifiedBlocks(
+    { ...network, archives: archives.map((location) => archiveUrl(location)) },
+    {
+      quorumSet: options.quorumSet === undefined ? undefined : parseQuorumSet(options.quorumSet),
+      scanThreads: nodeThreads(options.numWorkers),
+      log,
     },
+  );
+  return {
+    access: connection.access,
+    archives,
+    syncStall: connection.findStall,
+    close: async () => connection[Symbol.asyncDispose](),
   };
 }
 

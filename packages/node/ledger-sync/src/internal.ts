@@ -1,3 +1,4 @@
+export { findRepeatedNode } from "./network/repeated-node.ts";
 export { listDistinctArchives } from "./sources/distinct-archives.ts";
 export { agreedHeaders, findHeaderError } from "./sync/header-agreement.ts";
 export { SYNC_TASK } from "./sync/ledger-sync.ts";

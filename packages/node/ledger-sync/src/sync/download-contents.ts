@@ -29,7 +29,7 @@ export interface DownloadOptions {
   /** Whether to prefer the sources whose previous file was signed. */
   readonly prefersSigned?: boolean;
   readonly clock: Clock;
-  readonly log: Logger;
+  readonly log?: Logger | undefined;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -175,12 +175,12 @@ class AgreedContents implements BlockSupply {
         return prepared;
       }
       sources.failed(source, reason);
-      if (prepared === undefined) log.debug(describe(reason), "trying the next source");
-      else log.warn(describe(reason), "failed to fetch a valid block from a source");
+      if (prepared === undefined) log?.debug(describe(reason), "trying the next source");
+      else log?.warn(describe(reason), "failed to fetch a valid block from a source");
     } catch (error) {
       if (signal.aborted) return undefined;
       sources.failed(source, reasonOf(error));
-      log.warn(describe(reasonOf(error)), "failed to fetch a valid block from a source");
+      log?.warn(describe(reasonOf(error)), "failed to fetch a valid block from a source");
     }
     return undefined;
   }

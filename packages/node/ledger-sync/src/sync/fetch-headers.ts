@@ -26,7 +26,7 @@ export interface FetchHeadersOptions {
   readonly limit: number;
   readonly clock: Clock;
   readonly random: () => number;
-  readonly log: Logger;
+  readonly log?: Logger | undefined;
   readonly signal: AbortSignal | undefined;
 }
 
@@ -67,7 +67,7 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
               ? `too many blocks: ${headers.length}`
               : findHeaderError(parent, headers, hashed);
           if (fault !== undefined) {
-            log.warn(
+            log?.warn(
               { peer: peer.name, code: "InvalidBlockId", fault },
               "rejected invalid headers from a peer",
             );
@@ -76,7 +76,7 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
           responses.set(peer.name, headers);
         } catch (error) {
           if (!requestSignal.aborted)
-            log.warn({ peer: peer.name, reason: reasonOf(error) }, "failed to fetch headers from a peer");
+            log?.warn({ peer: peer.name, reason: reasonOf(error) }, "failed to fetch headers from a peer");
         }
         const agreed = agreedHeaders(network, responses);
         if (agreed !== undefined) {

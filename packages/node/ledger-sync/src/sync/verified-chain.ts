@@ -18,7 +18,6 @@ import {
   systemClock,
   withTimeLimit,
 } from "@mobilecoin-ts/runtime";
-import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { LedgerSyncError } from "../error.ts";
 import type { PolledBlockSource } from "../sources/block-source.ts";
@@ -62,7 +61,7 @@ interface Sources {
 }
 
 export class VerifiedChain {
-  readonly #options: Options & { readonly clock: Clock; readonly log: Logger };
+  readonly #options: Options & { readonly clock: Clock };
   /** The sources of short reads. Each long read has its own, because a source streams one merged file at a time. */
   readonly #singleFiles: Sources;
   /** The nearest time before each block at which a read has ended, so that the next read needs no search. */
@@ -72,7 +71,7 @@ export class VerifiedChain {
   #failedRead: { readonly index: bigint; readonly at: number; readonly stall: SyncStall } | undefined;
 
   constructor(options: Options) {
-    this.#options = { clock: systemClock, log: silentLogger, ...options };
+    this.#options = { clock: systemClock, ...options };
     this.#singleFiles = this.#openSources({ mergeBuckets: [] });
   }
 

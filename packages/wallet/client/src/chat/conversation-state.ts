@@ -36,6 +36,8 @@ export class ConversationState {
   /** The observers of the requests that each key pays. */
   readonly #keyObservers = new Map<string, Set<Observer>>();
   #result: Conversation;
+  /** The last result that the app was given without `received`, so that an unchanged result is the same object. */
+  #guarded: { readonly source: Conversation; readonly result: Conversation } | undefined;
   #haveBubblesChanged = false;
 
   constructor(options: StateOptions) {
@@ -59,7 +61,10 @@ export class ConversationState {
       this.#result = { ...this.#result, bubbles: sorted.map(({ bubble }) => bubble) };
       this.#haveBubblesChanged = false;
     }
-    return this.#result;
+    if (!this.#options.ledger.trustsFogByDefault) return this.#result;
+    if (this.#guarded?.source !== this.#result)
+      this.#guarded = { source: this.#result, result: guardReceived(this.#result) };
+    return this.#guarded.result;
   }
 
   /** Recomputes the outdated results, and calls `onChange` for each that differs. If it fails, the rest stay outdated. */
@@ -144,6 +149,19 @@ export class ConversationState {
     this.#result = { ...known, payees, isAddressShared };
     return true;
   }
+}
+
+/** Returns a copy whose `received` throws. It is not enumerable, so logs, copies and comparisons omit it. */
+function guardReceived(conversation: Conversation): Conversation {
+  return Object.defineProperty({ ...conversation }, "received", {
+    enumerable: false,
+    get() {
+      throw new TypeError(
+        "cannot read `received`, because this wallet trusts Fog, which can invent a payment; on a server, pass " +
+          "`verifyBlocks: true` to openWallet, or pass `verifyBlocks: false` to accept that risk",
+      );
+    },
+  });
 }
 
 function isSameBubble(a: Bubble | undefined, b: Bubble | undefined): boolean {

@@ -15,16 +15,24 @@ export class LedgerView {
   #position: LogPosition | undefined;
   #blockCount = 0n;
   #hasMissingRecords = false;
+  #trustsFogByDefault = true;
 
   constructor(wallet: FlowWallet) {
     this.#wallet = wallet;
+  }
+
+  /** Whether the entries rely on Fog although the app has not passed `verifyBlocks: false`. */
+  get trustsFogByDefault(): boolean {
+    return this.#trustsFogByDefault;
   }
 
   /** Loads the changes since the last call, and notifies their observers. */
   async update(): Promise<void> {
     const shown = this.#wallet.blockCount;
     const { chats } = this.#wallet[INTERNALS];
-    const { position, blockCount, hasMissingRecords, entries } = await chats.readLedger(this.#position);
+    const changes = await chats.readLedger(this.#position);
+    const { position, blockCount, hasMissingRecords, entries } = changes;
+    this.#trustsFogByDefault = changes.trustsFogByDefault;
     this.#topics.fire("update");
     // A restarted engine can be behind the state that the app has already shown.
     if (blockCount < shown && this.#position !== undefined) return;

@@ -94,6 +94,9 @@ export interface Conversation {
   /**
    * Each output that a member has paid to this wallet from a proven address, oldest first. It needs no payment message, so
    * keep books from this list. A member's payments appear in every conversation with that member, so credit each `id` once.
+   *
+   * Fog can invent a payment. If the wallet trusts Fog and was not opened with `verifyBlocks: false`, reading this property
+   * throws a `TypeError`, and a copy of the conversation omits it. On a server, pass `verifyBlocks: true` to `openWallet`.
    */
   readonly received: readonly {
     /** The output's public key in hex, which is unique in the ledger. */

@@ -35,17 +35,20 @@ export class ChatBackend {
   readonly #context: PaymentContext;
   readonly #records: WalletRecords;
   readonly #readOutputs: () => AsyncIterable<UnverifiedTxOut>;
+  readonly #trustsFogByDefault: boolean;
   #created: Parts | undefined;
 
   constructor(
     context: PaymentContext,
     records: WalletRecords,
     readOutputs: () => AsyncIterable<UnverifiedTxOut>,
+    trustsFogByDefault: boolean,
   ) {
     preventProxy(this, "ChatBackend");
     this.#context = context;
     this.#records = records;
     this.#readOutputs = readOutputs;
+    this.#trustsFogByDefault = trustsFogByDefault;
   }
 
   get #parts(): Parts {
@@ -67,8 +70,11 @@ export class ChatBackend {
     return this.#parts.format.write(identity, fields);
   }
 
-  async readLedger(previous: LogPosition | undefined): Promise<LedgerChanges> {
-    return this.#parts.log.read(previous);
+  /** Returns the log's changes, and whether they rely on Fog although the app has not passed `verifyBlocks: false`. */
+  async readLedger(
+    previous: LogPosition | undefined,
+  ): Promise<LedgerChanges & { readonly trustsFogByDefault: boolean }> {
+    return { ...(await this.#parts.log.read(previous)), trustsFogByDefault: this.#trustsFogByDefault };
   }
 
   /** Returns whether the owner of an address paid each output, or undefined if the log has started another epoch. */

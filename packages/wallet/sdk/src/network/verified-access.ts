@@ -40,6 +40,7 @@ export class VerifiedAccess implements LedgerAccess {
   readonly tokens: FogAccess["tokens"];
   readonly addressFog: FogAccess["addressFog"];
   readonly revertibleBlockCount: FogAccess["revertibleBlockCount"];
+  readonly watchRequests: FogAccess["watchRequests"];
   readonly scanThreads: LedgerAccess["scanThreads"];
   readonly provenTxOuts: FogAccess["provenTxOuts"];
   readonly propose: FogAccess["propose"];
@@ -66,6 +67,7 @@ export class VerifiedAccess implements LedgerAccess {
     this.tokens = fog.tokens;
     this.addressFog = fog.addressFog;
     this.revertibleBlockCount = fog.revertibleBlockCount;
+    this.watchRequests = fog.watchRequests;
     this.provenTxOuts = fog.provenTxOuts.bind(fog);
     this.propose = fog.propose.bind(fog);
     this.fogResolver = fog.fogResolver.bind(fog);

@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import type { AccountSource, AccountSourceOptions } from "../account/account-source.ts";
 import { WalletState } from "../account/state/wallet-state.ts";
+import type { IndexRange } from "../account/subaddresses/index-ranges.ts";
 import { SdkError } from "../error.ts";
 import { type FogAccess, type LedgerAccess, requireCompleteWrapper } from "../network/ledger-access.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
@@ -13,9 +14,14 @@ export interface SourceOptions extends Omit<AccountSourceOptions, "account"> {
   readonly logRecords?: WalletRecords | undefined;
   /** See `OpenWalletOptions.earlierSubaddresses`. */
   readonly earlierSubaddresses?: SourceOptions["subaddresses"] | undefined;
+  /** Whether Fog can lower `firstBlock` by naming an output of the default subaddress or an issued one. */
+  readonly findsEarlierOutputs?: boolean | undefined;
   /** See `OpenWalletOptions.scansInBackground`. */
   readonly scansInBackground?: boolean | undefined;
 }
+
+/** The number of subaddresses for which Fog is queried before a scan. Each one makes the query larger. */
+const MAX_EARLIER_SUBADDRESSES = 1000n;
 
 /**
  * Opens the source that finds an account's outputs. It either scans the ledger or queries Fog.
@@ -48,10 +54,18 @@ export function openSource(network: LedgerAccess | FogAccess, options: SourceOpt
   );
   if (issued !== undefined) outputs.track([...issued.overFog, ...issued.overLedger]);
   if (!isFog) {
-    const { earlierSubaddresses: earlier, logRecords } = options;
+    const { logRecords } = options;
+    const mayStartLate = options.findsEarlierOutputs && outputs.firstBlock > 0n;
+    const earlier = mayStartLate ? limitToFog(outputs.issued.list) : options.earlierSubaddresses;
     const openFog =
       earlier !== undefined && account instanceof AccountKey
-        ? () => network.openFogAccount?.({ account, subaddresses: earlier, gapLimit, stored: undefined })
+        ? () =>
+            network.openFogAccount?.({
+              account,
+              subaddresses: earlier,
+              gapLimit: mayStartLate ? 0n : gapLimit,
+              stored: undefined,
+            })
         : undefined;
     return new LedgerSource(network, outputs, account.viewPrivateKey, logRecords, openFog);
   }
@@ -63,4 +77,14 @@ export function openSource(network: LedgerAccess | FogAccess, options: SourceOpt
       "and sharing those keys with a view-only wallet would reveal the spend key; " +
       "use a connection that serves the full ledger instead",
   );
+}
+
+/** Returns the first `MAX_EARLIER_SUBADDRESSES` indexes of the ranges. */
+function limitToFog(ranges: readonly IndexRange[]): IndexRange[] {
+  let left = MAX_EARLIER_SUBADDRESSES;
+  return ranges.flatMap(({ from, to }) => {
+    const count = to - from < left ? to - from : left;
+    left -= count;
+    return count > 0n ? [{ from, to: from + count }] : [];
+  });
 }

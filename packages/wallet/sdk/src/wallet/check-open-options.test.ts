@@ -94,9 +94,7 @@ describe("the store", () => {
 describe("the options", () => {
   const network = new MemoryLedger();
 
-  expectTypeOf<keyof typeof SHARED_OPEN_OPTIONS | "worker">().toEqualTypeOf<
-    keyof PageWalletOptions | "verifyBlocks"
-  >();
+  expectTypeOf<keyof typeof SHARED_OPEN_OPTIONS | "worker">().toEqualTypeOf<keyof PageWalletOptions>();
 
   test.each([
     [{ storageDir: "./wallet" }, /unknown field `storageDir`.*store/],

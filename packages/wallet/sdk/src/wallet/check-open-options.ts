@@ -46,6 +46,7 @@ export function checkOpenOptions<Options extends object>(
     const devnet = isRemote ? "a devnet's URL" : "the result of `await localNetwork()`";
     if (!isUrl) requireRecord("network", `the imported \`mainnet\` or \`testnet\`, or ${devnet}`, network);
   }
+  if (isRemote && read("verifyBlocks") === true) throw cannotVerifyBlocks();
   requireStoreType("openWallet", read("store"), place);
   const connect = read("connect");
   if (typeof connect === "object")
@@ -60,6 +61,13 @@ export function requireStoreType(call: string, store: unknown, place: "direct" |
     throw wrongType(call, "store", "a store, such as fileStore(directory) or indexedDbStore(name)", store);
   if (typeof store !== "string" || store === "")
     throw wrongType(call, "store", "a database's name or a store", store);
+}
+
+/** Returns the error for `verifyBlocks: true` in a browser, a worker or React Native. */
+export function cannotVerifyBlocks(): TypeError {
+  return new TypeError(
+    "`verifyBlocks: true` needs Node.js and the package's main openWallet; credit payments on a server, or pass `verifyBlocks: false` to trust Fog",
+  );
 }
 
 function requireRecord(name: string, expected: string, value: unknown): void {

@@ -2,6 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { hkdfSha512 } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
+import { openVerifiedBlocks } from "#verified-blocks";
 import type { ExternalSubaddresses } from "../account/subaddresses/external-subaddresses.ts";
 import { requireSubaddresses, type Subaddresses } from "../account/subaddresses/subaddress-book.ts";
 import type { OptionTypes } from "../check-options.ts";
@@ -39,6 +40,14 @@ export interface OpenWalletOptions {
    * Pass `memoryStore()` to persist nothing.
    */
   readonly store?: Store;
+  /**
+   * Whether the wallet finds payments in blocks that a quorum of nodes confirms, instead of trusting Fog, which can invent
+   * one. Pass `true` on a server that credits payments. It needs Node.js, a description that lists archives and, on a
+   * chain of more than 10,000 blocks, `firstBlock`. A ledger is always verified.
+   *
+   * By default, the wallet trusts Fog, and reading a conversation's `received` throws. `false` allows that too.
+   */
+  readonly verifyBlocks?: boolean | undefined;
   /** The credentials and transport options. They are rejected if `network` is an existing connection. */
   readonly connect?: ConnectOptions;
   /**
@@ -70,7 +79,7 @@ export interface OpenWalletOptions {
   /**
    * The first block that can contain the account's outputs. Defaults to the value in `account`, then to the value saved
    * in the store, and finally to 0. If it is earlier than the saved value, scanning starts over. With Fog, only
-   * `recover` uses this option.
+   * `recover` uses this option. With `verifyBlocks`, the scan starts earlier if Fog or the store has an earlier output.
    */
   readonly firstBlock?: bigint;
   /**
@@ -151,7 +160,8 @@ const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
  * Opens an account's wallet.
  *
  * The stored state is available immediately, and pending payments are tracked until they finish. If no payments are
- * pending, the wallet does not contact the network until a call requires it.
+ * pending, the wallet does not contact the network until a call requires it, except that a store's first use with
+ * `verifyBlocks` reads the chain's height.
  *
  * @param options The account, its network and its store.
  * @returns The open wallet. Call `close` when you have finished with it, or declare it with `await using`.
@@ -162,6 +172,7 @@ const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
  * @throws `StoreTooNew` if a newer version of the SDK wrote the store.
  * @throws `TypeError` if `store` is missing outside a devnet, an option is unknown or has the wrong type, or a key,
  * connection or signer comes from another copy of the SDK.
+ * @throws `TypeError` if `verifyBlocks` is true, but the runtime, the network or a missing `firstBlock` prevents it.
  * @throws Any error from connecting to `network` with the options in `connect`.
  * @example
  * ```ts
@@ -207,6 +218,11 @@ export async function openWalletWith(
     throw new TypeError(
       "the existing connection would bypass the proxy and every other option in `connect`; pass them when you create the connection",
     );
+  const { verifyBlocks, rescan } = options;
+  if (verifyBlocks && "openAccount" in network)
+    throw new TypeError(
+      "the existing connection trusts Fog; for `verifyBlocks: true`, pass the network's description instead",
+    );
   const description = network instanceof NetworkConnection ? network.network : isData ? network : undefined;
   const account = await accountKeysOf(options.account, description?.fog);
   const damaged = new Set<string>();
@@ -218,19 +234,34 @@ export async function openWalletWith(
       events.emit({ type: "rebuilt", what: kind });
     },
   });
-  const connection = isData ? connectNetwork(network, watched(options.connect, events)) : undefined;
+  const connect = watched(options.connect, events);
+  const firstBlock = options.firstBlock ?? firstBlockOf(options.account);
+  const verified =
+    isData && verifyBlocks
+      ? await openVerifiedBlocks({ network, connect, account, records, firstBlock, rescan })
+      : undefined;
+  const connection = isData && !verifyBlocks ? connectNetwork(network, connect) : undefined;
   const { random = systemRandom, clock = systemClock } = options;
   const own = account instanceof AccountKey ? localSigner(account, random) : undefined;
-  const access = connection ?? (network as FogAccess | LedgerAccess);
+  const access = verified?.access ?? connection ?? (network as FogAccess | LedgerAccess);
   const stopLogging = log && logRequests(log, access);
+  const disconnect = async () => {
+    stopLogging?.();
+    await (verified ?? connection)?.[Symbol.asyncDispose]();
+  };
   return restoreWallet({
     ...{ account, signer: options.signer ?? own, records, events, random, clock, subaddresses, gapLimit },
-    firstBlock: options.firstBlock ?? firstBlockOf(options.account),
+    firstBlock: verified?.firstBlock ?? firstBlock,
+    findsEarlierOutputs:
+      verified !== undefined &&
+      account instanceof AccountKey &&
+      account.defaultSubaddress.fogReportUrl !== "",
+    trustsFogByDefault: "openAccount" in access && verifyBlocks !== false,
     external: options.external,
     earlierSubaddresses: options.earlierSubaddresses,
     scansInBackground: options.scansInBackground,
     logRecords: isMemoryStore(store) ? undefined : records,
-    rescan: options.rescan,
+    rescan,
     access,
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,
@@ -241,12 +272,9 @@ export async function openWalletWith(
     paging: history === "paged" ? { chunkSize: options.historyChunkSize } : undefined,
     damaged,
     log,
-    disconnect: async () => {
-      stopLogging?.();
-      await connection?.[Symbol.asyncDispose]();
-    },
-  }).catch((error: unknown) => {
-    stopLogging?.();
+    disconnect,
+  }).catch(async (error: unknown) => {
+    await disconnect();
     throw error;
   });
 }

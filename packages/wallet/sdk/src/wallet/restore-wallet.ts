@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import type { AccountSource } from "../account/account-source.ts";
 import { HistoryArchive } from "../account/archive/history-archive.ts";
-import { ACCOUNT_STATE, loadIssued, recordIdOf } from "../account/state/account-records.ts";
+import { ACCOUNT_STATE, loadIssued, recordIdOf, VERIFIED_START } from "../account/state/account-records.ts";
 import { isCodedError } from "../error.ts";
 import { readFormerFogState } from "../migrations/account-state.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
@@ -26,6 +26,9 @@ export interface RestoreOptions
 export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet> {
   const { records, access, account, external } = options;
   const isOverFog = "openAccount" in access && account instanceof AccountKey;
+  // A view-only wallet adds Fog's unverified blocks to the state that a scan of verified blocks would continue.
+  if ("openAccount" in access && !isOverFog && (await records.get(VERIFIED_START, "")) !== undefined)
+    await records.update(VERIFIED_START, "", () => undefined);
   // Read the state even if it will be discarded, so that the next save overwrites it regardless of how many blocks it
   // covers.
   const [own, overFog, overLedger] = await Promise.all([
@@ -54,9 +57,13 @@ async function openStored(
     else source.outputs.history.startPaging(archive, paging.chunkSize);
     return source;
   } catch (error) {
-    const isDamaged = isCodedError(error) && ["StoredState", "StoreDamaged"].includes(error.code);
-    if (stored === undefined || !isDamaged) throw error;
+    if (stored === undefined || !isDamagedState(error)) throw error;
     damaged.add(ACCOUNT_STATE);
     return openStored(options, undefined);
   }
+}
+
+/** Returns whether an error shows that a stored account state is unusable. */
+export function isDamagedState(error: unknown): boolean {
+  return isCodedError(error) && ["StoredState", "StoreDamaged"].includes(error.code);
 }

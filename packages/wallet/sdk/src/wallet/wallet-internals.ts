@@ -46,7 +46,12 @@ export class WalletInternals {
 
   constructor(core: WalletCore) {
     const readOutputs = () => core.receivedOutputs();
-    this.chats = new ChatBackend(core.context, core.options.records, readOutputs);
+    this.chats = new ChatBackend(
+      core.context,
+      core.options.records,
+      readOutputs,
+      core.options.trustsFogByDefault === true,
+    );
     this.#core = core;
     this.#requests = new RequestTotals(core.context, core.earmarks.log, readOutputs);
   }

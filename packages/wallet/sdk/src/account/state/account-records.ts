@@ -14,6 +14,9 @@ export const ACCOUNT_STATE = "account";
  */
 const ISSUED_SUBADDRESSES = "subaddresses";
 
+/** The record kind for the block from which `verifyBlocks` scans. It exists only if the scanned state has nothing from Fog. */
+export const VERIFIED_START = "verified-start";
+
 /** The record kind for the number of completed recoveries, which orders the states of wallets that share a store. */
 const RECOVERIES = "recoveries";
 

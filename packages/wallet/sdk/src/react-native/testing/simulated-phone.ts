@@ -1,7 +1,7 @@
 /** A phone for tests. The app and its WebViews run the real code in one thread, and exchange only strings. */
 import { setImmediate } from "node:timers/promises";
 import { abortable, type Clock } from "@mobilecoin-ts/runtime";
-import type { LedgerAccess } from "../../network/ledger-access.ts";
+import type { FogAccess, LedgerAccess } from "../../network/ledger-access.ts";
 import { mainnet } from "../../network/mainnet.ts";
 import type { Platform } from "../choose-engine.ts";
 import { type NativeWallet, type NativeWalletOptions, openWalletOn } from "../open-wallet.ts";
@@ -19,7 +19,7 @@ export class SimulatedPhone {
   readonly views: SimulatedWebView[] = [];
   /** Whether a full-screen modal keeps new WebViews from loading. */
   isCovered = false;
-  readonly #ledger: LedgerAccess;
+  readonly #ledger: FogAccess | LedgerAccess;
   #timers: (() => void)[] = [];
 
   /** The app's timers, which fire only in `tick`. */
@@ -44,7 +44,7 @@ export class SimulatedPhone {
       ),
   };
 
-  constructor(ledger: LedgerAccess) {
+  constructor(ledger: FogAccess | LedgerAccess) {
     this.#ledger = ledger;
   }
 
@@ -75,21 +75,24 @@ class SimulatedWebView {
   readonly #onStep: () => void;
   #suspension: PromiseWithResolvers<void> | undefined;
 
-  constructor(props: WebViewProps, ledger: LedgerAccess, onStep: () => void) {
+  constructor(props: WebViewProps, ledger: FogAccess | LedgerAccess, onStep: () => void) {
     this.props = props;
     this.#onStep = onStep;
     const send = (data: string) => void this.#step().then(() => this.say(data));
     const channel = new TextChannel(send);
-    const network: LedgerAccess = {
-      isDevnet: ledger.isDevnet,
-      networkState: () => ledger.networkState(),
-      blocks: (...range) => ledger.blocks(...range),
-      provenTxOuts: (...indices) => ledger.provenTxOuts(...indices),
-      propose: async (...proposal) => {
-        await this.#step();
-        return ledger.propose(...proposal).finally(() => this.#step());
-      },
-    };
+    const network: FogAccess | LedgerAccess =
+      "openAccount" in ledger
+        ? ledger
+        : {
+            isDevnet: ledger.isDevnet,
+            networkState: () => ledger.networkState(),
+            blocks: (...range) => ledger.blocks(...range),
+            provenTxOuts: (...indices) => ledger.provenTxOuts(...indices),
+            propose: async (...proposal) => {
+              await this.#step();
+              return ledger.propose(...proposal).finally(() => this.#step());
+            },
+          };
     // Each wait takes one turn of the event loop. A stopped page never wakes.
     const clock: Clock = { now: () => performance.now(), sleep: () => this.#turn() };
     let receive = (part: string): void => {
