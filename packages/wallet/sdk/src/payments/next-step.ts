@@ -27,8 +27,9 @@ export async function findNextStep(
 
   const { state, attempts } = record;
   const submission = pipeline.tracker.find(id);
-  const failure = submission?.attestationFailure ?? (submission && pipeline.syncFailure);
-  if (isUntrusted(failure)) throw blockedByAttestation(failure);
+  if (submission?.attestationFailure !== undefined) throw submission.attestationFailure;
+  const { syncFailure } = pipeline;
+  if (submission !== undefined && isUntrusted(syncFailure)) throw blockedByAttestation(syncFailure);
   const isSentElsewhere = state.kind === "pending" && submission === undefined;
   const rejection = state.kind === "refused" ? state.result : submission?.state.rejection;
   const newest = attempts.at(-1);

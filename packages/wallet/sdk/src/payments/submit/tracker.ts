@@ -3,7 +3,7 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { abortable, pause } from "@mobilecoin-ts/runtime";
 import { isCodedError, type SdkError } from "../../error.ts";
 import { isBlockedByAttestation } from "../../network/untrusted-enclave.ts";
-import { blockedByAttestation, outcomeUnknown } from "../model/errors.ts";
+import { outcomeUnknown } from "../model/errors.ts";
 import type { WaitOptions } from "../model/prepared-payment.ts";
 import { canonicalTerms, type PaymentTerms } from "../model/terms.ts";
 import type { Intent } from "../plan/intent.ts";
@@ -281,7 +281,7 @@ export class Tracker {
       if (failure !== undefined && !isFinished()) await this.#catchUp(isFinished, signal);
       if (isFinished()) return;
       signal?.throwIfAborted();
-      if (failure !== undefined) throw blockedByAttestation(failure);
+      if (failure !== undefined) throw failure;
       const { proposals, isAccepted } = submission.state;
       if (proposals.of !== before.proposals.of || isAccepted !== before.isAccepted) pace.restart();
 

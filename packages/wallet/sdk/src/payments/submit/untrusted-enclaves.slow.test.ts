@@ -2,6 +2,7 @@ import { Code, ConnectError, createRouterTransport } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test, vi } from "vitest";
 import { connectNetwork } from "../../connect/connect-network.ts";
+import { SdkError } from "../../error.ts";
 import { describeError } from "../../failures/describe-error.ts";
 import { INTERNALS } from "../../internals-key.ts";
 import { memoryStore } from "../../store/memory-store.ts";
@@ -98,6 +99,17 @@ test("confirmed reports an untrusted Fog enclave, unless another process has rec
   await using other = await reopen([trusted]);
   await (await other.payment("rent"))!.confirmed();
   expect(await payment.confirmed()).toBe(2n);
+});
+
+test("a later call ignores an attestation failure that has since been resolved", async () => {
+  const propose = vi
+    .spyOn(memory, "propose")
+    .mockRejectedValue(new SdkError("AttestationRefused", "wrong clock", { data: { taken: "no" } }));
+  await using wallet = await openWallet({ account, store, network: memory.fog });
+  // The failures lengthen the delay, so that the next call starts before another proposal is due.
+  while (propose.mock.calls.length < 5) await expect(wallet.submit("rent")).rejects.toMatchObject(BLOCKED);
+  propose.mockRestore();
+  expect(await (await wallet.submit("rent")).confirmed()).toBe(2n);
 });
 
 type Wallet = Awaited<ReturnType<typeof reopen>>;
