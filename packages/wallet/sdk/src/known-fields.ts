@@ -75,3 +75,16 @@ export function requireKnownFields(call: string, ...check: Parameters<typeof fin
   const problem = check[0] === undefined ? undefined : findFieldProblem(...check);
   if (problem !== undefined) throw new TypeError(`${call}: ${problem}`);
 }
+
+/**
+ * Rejects the arguments that follow a call's last parameter, unless the call is the callback of `map` or `Array.from`.
+ *
+ * @param usage The call with its parameters, such as `fileStore(directory)`.
+ * @throws TypeError if one of the arguments is defined.
+ */
+export function rejectExtraArguments(usage: string, extra: readonly unknown[], remedy = "remove it"): void {
+  const isMapped = typeof extra.at(-2) === "number" && Array.isArray(extra.at(-1));
+  const isGenerated = extra.length === 2 && extra[0] === undefined && typeof extra[1] === "number";
+  if (!isMapped && !isGenerated && extra.some((argument) => argument !== undefined))
+    throw new TypeError(`${usage} received an extra argument, which would have no effect; ${remedy}`);
+}

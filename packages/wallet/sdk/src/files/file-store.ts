@@ -1,8 +1,8 @@
 import { access, readdir, readFile, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { syncDirectory, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
-import { rejectExtraArguments } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { DirectoryLock } from "./directory-lock.ts";

@@ -1,6 +1,7 @@
 import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
-import { checkOptions, rejectExtraArguments } from "../check-options.ts";
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import type { SecureStoreLibrary } from "./peer-types.ts";
 import { peers } from "./peers.ts";
 

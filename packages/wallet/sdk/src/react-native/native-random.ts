@@ -1,6 +1,6 @@
 import { base64 } from "@scure/base";
-import { rejectExtraArguments } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import { formatRandomKey } from "../payments/model/random-key.ts";
 import type { Peers } from "./peer-types.ts";
 import { peers as installedPeers } from "./peers.ts";

@@ -1,6 +1,7 @@
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import { checkOptions, rejectExtraArguments } from "../check-options.ts";
+import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import type { Network } from "../network/network.ts";
 import type { UpdatedNetworkOptions } from "../network/signed-network.ts";
 import type { NetworkUpdate } from "../network/stored-network.ts";

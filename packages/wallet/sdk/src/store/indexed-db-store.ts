@@ -1,7 +1,8 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
-import { rejectExtraArguments, requireType } from "../check-options.ts";
+import { requireType } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { requireStoreName, type Store } from "./store.ts";
 

@@ -1,4 +1,4 @@
-import { rejectExtraArguments } from "../check-options.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import { requireStoreName, type Store } from "./store.ts";
 
 const memoryStores = new WeakSet<Store>();

@@ -1,4 +1,4 @@
-import { rejectExtraArguments } from "../../check-options.ts";
+import { rejectExtraArguments } from "../../known-fields.ts";
 
 // The worker and React Native entry points export this module, so it must not import cryptography.
 
