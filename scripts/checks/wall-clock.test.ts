@@ -46,6 +46,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/service/src/log-variables.ts": 1,
   "packages/wallet/client/src/chat/open-chat.ts": 1,
   "packages/wallet/sdk/src/history/read-possible-repeats.ts": 1,
+  "packages/wallet/sdk/src/payments/calls/repeat-guard.ts": 1,
   "packages/wallet/service/src/engine/deposits/deposit-times.ts": 1,
   "packages/wallet/service/src/engine/deposits/polled-heights.ts": 1,
   "packages/wallet/service/src/engine/payments/account-payments.ts": 1,

@@ -3,6 +3,7 @@ import { payAndCancel } from "./actors/cancels.ts";
 import type { Cast } from "./actors/cast.ts";
 import { exchangeGift } from "./actors/gifts.ts";
 import type { Invoices } from "./actors/invoices.ts";
+import { runKeylessApp } from "./actors/keyless-app.ts";
 import { payOffline } from "./actors/offline-signing.ts";
 import {
   adopt,
@@ -74,6 +75,7 @@ function operationsOf(cast: Cast): Action[] {
     merges: [bySigner(merge)],
     adopt: [bySigner(adopt)],
     keyless: [bySigner(payWithoutKey)],
+    keylessApp: [() => runKeylessApp(cast)],
     equalAmounts: [() => payEqualAmounts(cast)],
     exactAttempt: [bySigner(submitOneAttempt)],
     waiting: [() => discardWaiting(cast)],

@@ -241,6 +241,19 @@ export const MUTATIONS: readonly WalletMutation[] = [
     ],
   },
   {
+    // A call without a key is not checked against the store's earlier payments.
+    name: "keyless-retry-pays-again",
+    violates: "paidTwice",
+    features: ["keylessApp"],
+    edits: [
+      {
+        file: `${SDK}/payments/calls/repeat-guard.ts`,
+        find: "await task(steps ?? KEYED)",
+        replace: "await task(KEYED)",
+      },
+    ],
+  },
+  {
     name: "retry-after-rejection",
     violates: "paidTwice",
     features: ["keyless"],

@@ -46,6 +46,7 @@ const FEATURE_ODDS = {
   upgrade: 10,
   series: 10,
   cancels: 5,
+  keylessApp: 6,
 };
 
 export type Feature = keyof typeof FEATURE_ODDS;

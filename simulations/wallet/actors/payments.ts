@@ -113,8 +113,8 @@ export async function adopt(session: Session, invoices: Invoices): Promise<void>
 }
 
 /**
- * Pays without an idempotency key, and retries. Each call is a new payment, so only the error's `retryable` flag and its
- * outcome prevent a double payment.
+ * Pays without an idempotency key, and retries if the error's `retryable` flag or its outcome allows that. Each call is a new
+ * payment.
  */
 export async function payWithoutKey(session: Session, invoices: Invoices): Promise<void> {
   const intent = invoices.create("keyless", [session.world.random.pick(PAYEES)]);

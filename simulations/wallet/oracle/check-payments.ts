@@ -43,17 +43,24 @@ export function isCopiedClaim(
 }
 
 /**
- * Checks that each idempotency key resulted in at most one payment, and that the account spent funds only on request.
+ * Checks that each idempotency key or keyless order resulted in at most one payment, that deliberate repeats were paid, and
+ * that the account spent funds only on request.
  */
 export function* checkSpending(history: History, { transactions }: LedgerFacts): Iterable<Violation> {
   const intents = [...new Set(history.requests.map(({ intent }) => intent))];
   const transfers = intents.filter(({ terms }) => terms.kind === "transfer");
   for (const [key, variants] of Map.groupBy(transfers, (intent) => intent.key)) {
     const blocks = transactions.filter((one) => fulfillsAny(one, variants)).map((one) => one.blockIndex);
-    if (blocks.length > 1)
+    const repeats = history.repeats.filter((repeat) => repeat.key === key);
+    if (blocks.length > 1 + repeats.length)
       yield {
         property: "paidTwice",
         message: `"${key}" was paid more than once, in blocks ${blocks.join(", ")}`,
+      };
+    if (repeats.some(({ isConfirmed }) => isConfirmed) && blocks.length <= repeats.length)
+      yield {
+        property: "falsePaid",
+        message: `the deliberate repeat of "${key}" was confirmed, but not paid`,
       };
   }
   for (const landed of transactions) {

@@ -157,6 +157,8 @@ export interface Forgery {
 
 /** A record of a run's requests and of the wallets' reports. The oracle compares it with the ledger after the run. */
 export class History {
+  /** The second orders that equal a keyless order, whose label is `key`. */
+  readonly repeats: { readonly key: string; isConfirmed: boolean }[] = [];
   readonly requests: { readonly store: string; readonly intent: Intent }[] = [];
   readonly exposures: Exposure[] = [];
   readonly paid: PaidReport[] = [];

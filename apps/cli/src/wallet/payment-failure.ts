@@ -13,6 +13,23 @@ import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
 
 export const MAY_COMPLETE = "the payment may still complete, so do not pay it under another key";
 
+/** The rejection of a command without a key. It must not name the command's own key, with which a retry would pay again. */
+export class RepeatError extends CliError {
+  /** The key of the payment that the command would repeat, if this store has it. */
+  readonly earlierPaymentId: string | undefined;
+
+  constructor(problem: string, earlierPaymentId?: string) {
+    const resume =
+      earlierPaymentId === undefined
+        ? ""
+        : `to resume that payment, repeat the command with ${idempotencyKeyFlag(earlierPaymentId)}; `;
+    super(problem, {
+      advice: `this command sent no new payment; ${resume}to make another payment, pass a new --idempotency-key`,
+    });
+    this.earlierPaymentId = earlierPaymentId;
+  }
+}
+
 /** Returns the outcome that the SDK reported as the cause of a command's error, if it did. */
 export function findReportedOutcome(error: unknown, key: string): PaymentOutcome | undefined {
   const { outcome, idempotencyKey } = readOutcome(error instanceof CliError ? error.cause : error);

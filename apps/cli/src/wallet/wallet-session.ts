@@ -35,6 +35,7 @@ import {
   explainCancelRequest,
   findReportedOutcome,
   isEndedByCancel,
+  RepeatError,
   warnOfEarlierPayment,
 } from "./payment-failure.ts";
 import { printResumeNote, type ResumeNote } from "./resume-note.ts";
@@ -237,6 +238,11 @@ export async function withWallet<T>(
         return await use(session);
       } catch (error) {
         if (key === undefined) throw error;
+        if (error instanceof RepeatError) {
+          if (options.json)
+            printJson(terminal, { outcome: "unknown", earlierPaymentId: error.earlierPaymentId });
+          throw error;
+        }
         const stored = await readStoredOutcome(wallet, key);
         const outcome = findReportedOutcome(error, key) ?? stored;
         if (options.json) printJson(terminal, { idempotencyKey: key, outcome });

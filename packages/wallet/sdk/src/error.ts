@@ -132,6 +132,17 @@ export interface SdkErrorData {
    */
   readonly IdempotencyKeyContested: ErrorData;
   /**
+   * A call without an idempotency key would repeat an equal payment that the caller may not know about. This call did not
+   * send a payment. The outcome is `unknown`, because the earlier payment, `earlierPaymentId`, may be the same order.
+   * @remedy If this call is a retry, pass `earlierPaymentId` as the idempotency key to resume that payment. If it is another
+   * order, pass a new key.
+   * @retryable no
+   */
+  readonly RepeatedPayment: ErrorData & {
+    /** The id of the earlier payment, which `wallet.payment` accepts. */
+    readonly earlierPaymentId: string;
+  };
+  /**
    * The store has no payment with this id, or the payment was discarded or was interrupted while waiting for change.
    * `isCancelRequested` is set if `cancel` has stopped it.
    * @remedy Check that the wallet was opened with the store that contains the payment.

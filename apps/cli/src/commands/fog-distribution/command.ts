@@ -149,7 +149,7 @@ class Distribution {
   }
 
   async #transferOutputs(account: AccountKey, signal: AbortSignal): Promise<void> {
-    const { memoryStore, openWallet } = await import("@mobilecoin-ts/sdk");
+    const { createIdempotencyKey, memoryStore, openWallet } = await import("@mobilecoin-ts/sdk");
     const { numTxToSend, tombstoneBlock: tombstoneDistance, addTxDelayMs, dryRun } = this.#options;
     await using wallet = await openWallet({
       network: this.#ledger,
@@ -167,7 +167,7 @@ class Distribution {
       const fee = minimumFees.get(tokenId) ?? 0n;
       await wallet.pay(
         { to: payee.defaultSubaddress, amount: value - fee, tokenId },
-        { fee, inputs: [txOut.publicKey], signal },
+        { idempotencyKey: createIdempotencyKey(), fee, inputs: [txOut.publicKey], signal },
       );
       this.#log.info({ payment: this.#count, tokenId: `${tokenId}` }, "submitted a payment");
     }

@@ -259,10 +259,11 @@ class Probe {
     });
     const deadline = AbortSignal.timeout(consensusWait * 1_000);
     const limit = measureAfterDeadline === true ? signal : AbortSignal.any([signal, deadline]);
+    const { createIdempotencyKey } = await import("@mobilecoin-ts/sdk");
     try {
       const payment = await from.pay(
         { to: to.address, amount: value, tokenId },
-        { ...(memos ? {} : { memos: "none" }), signal },
+        { idempotencyKey: createIdempotencyKey(), ...(memos ? {} : { memos: "none" }), signal },
       );
       const block = await payment.confirmed({ signal: limit });
       while (to.blockCount <= block) {

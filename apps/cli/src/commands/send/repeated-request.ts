@@ -4,12 +4,14 @@ import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { confirm, isInteractive } from "../../terminal/confirm.ts";
+import { RepeatError } from "../../wallet/payment-failure.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import { NOT_SENT, type PaymentOrder } from "./review-payment.ts";
 
 interface RequestOptions {
   readonly to: string;
+  readonly idempotencyKey?: string;
   readonly yes?: boolean;
   readonly json?: boolean;
 }
@@ -18,22 +20,26 @@ interface RequestOptions {
  * Warns if the account has already paid the request in `--to`, or is paying it with another key. If the user can respond,
  * and no review follows, it also asks for confirmation.
  *
- * @throws CliError if the user declines.
+ * @throws CliError if the user declines, or the command has `--yes` and no key.
  */
 export async function warnOfRepeatedRequest(
   { terminal, running }: Pick<WalletScope, "terminal" | "running">,
   session: WalletSession,
   { idempotencyKey, isConfirmed }: Pick<PaymentOrder, "idempotencyKey" | "isConfirmed">,
-  { to, yes, json }: RequestOptions,
+  { to, idempotencyKey: chosenKey, yes, json }: RequestOptions,
 ): Promise<void> {
   const { wallet, signal } = session;
+  const needsKeyToRepeat = yes === true && chosenKey === undefined;
   const total = await wallet[INTERNALS].readRequestTotal(to, idempotencyKey).catch((error: unknown) => {
+    if (needsKeyToRepeat)
+      throw new RepeatError(`cannot check for earlier payments of this request: ${reasonOf(error)}`);
     // A payment does not need the history, so an unreadable history must not stop it.
     terminal.err.write(`warning: cannot check for earlier payments of this request: ${reasonOf(error)}\n`);
     return undefined;
   });
   const facts = total === undefined ? [] : describeTotal(session, total);
   if (facts.length === 0) return;
+  if (needsKeyToRepeat) throw new RepeatError(facts.join("; "));
   // A key that is pending or in the ledger cannot make another payment.
   const state = (await wallet.payment(idempotencyKey))?.status.state;
   if (state === "paid" || state === "underWay" || (await wallet[INTERNALS].hasSyncedLock(idempotencyKey)))

@@ -54,6 +54,27 @@ beforeEach(() => {
 afterEach(() => rmSync(dataDir, { recursive: true }));
 
 describe("mobilecoin send", () => {
+  test.each([
+    ["an amount", (...flags: string[]) => send("1", ...flags)],
+    ["--all", sweep],
+  ])("--yes without a key does not repeat a payment of %s", async (_, pay) => {
+    const { idempotencyKey } = JSON.parse((await pay("--yes", "--json")).out);
+    await expect(pay("--yes")).rejects.toMatchObject({
+      exitCode: 1,
+      advice: expect.stringContaining(`repeat the command with --idempotency-key ${idempotencyKey};`),
+    });
+    expect((await pay("--yes", "--idempotency-key", idempotencyKey)).out).toContain("Already paid");
+    ledger.fund(payer, [MOB]);
+    expect((await pay("--yes", ...KEY)).out).toContain("Paid");
+  });
+
+  test("--yes needs a new key for a request that is already paid", async () => {
+    const pay = (...flags: string[]) => run("send", "--from", "devnet-0", "--to", invoice, "--yes", ...flags);
+    await pay(...KEY);
+    await expect(pay()).rejects.toThrow("already paid 1 MOB for this request");
+    expect((await pay("--idempotency-key", "invoice 2")).out).toContain("Paid");
+  });
+
   test("pays once per idempotency key, with or without its store", async () => {
     const first = JSON.parse((await send("1", ...KEY, "--json")).out);
     expect(first).toMatchObject({

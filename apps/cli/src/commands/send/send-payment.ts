@@ -20,7 +20,7 @@ import type { WalletOptions } from "../../options/wallet-options.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";
 import { findFirstBlock } from "../../wallet/coverage.ts";
-import { adviseOnUnknown, isStoppedInFlight } from "../../wallet/payment-failure.ts";
+import { adviseOnUnknown, isStoppedInFlight, RepeatError } from "../../wallet/payment-failure.ts";
 import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
 import { formatCancelCommand, formatWalletFlags, idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
 import { parseAmountOption, resolveToken } from "../../wallet/token-option.ts";
@@ -100,13 +100,21 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         throw new CliError("the payment was stopped");
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId, network) };
       // A cancel during the review also applies to this command.
-      const call = { ...waiting, discardsAtStart: await wallet[INTERNALS].countDiscards(idempotencyKey) };
+      const discardsAtStart = await wallet[INTERNALS].countDiscards(idempotencyKey);
+      // Without --yes, the user reads the warnings about earlier payments instead.
+      const keyless = order.isNewKey ? { isApproved: options.yes !== true } : undefined;
+      const call = { ...waiting, discardsAtStart, keyless };
       const syncedBlocks = wallet.blockCount;
-      await warnOfRepeatedRequest(scope, session, order, options);
       const request = paymentRequestId === undefined ? {} : { paymentRequestId };
       const fail = (cause: unknown): never => {
         throw explain(formatFees(cause, tokenId, network), options, idempotencyKey);
       };
+      // `pay` checks this too, but only after the command has printed its key and warnings.
+      if (keyless?.isApproved === false && amount !== "all")
+        await wallet[INTERNALS]
+          .checkKeylessRepeat({ to, amount, tokenId, ...request }, { signal })
+          .catch(fail);
+      await warnOfRepeatedRequest(scope, session, order, options);
       let payment: Payment;
       if (amount === "all") {
         payment = await sweepBalance(scope, session, order, { ...call, ...request, ...reserve }, fail);
@@ -241,6 +249,11 @@ export function amountToPay(
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */
 function explain(cause: unknown, options: SendOptions, key: string): unknown {
   if (cause instanceof CliError) return cause;
+  if (cause instanceof SdkError && cause.is("RepeatedPayment"))
+    return new RepeatError(
+      "an earlier command has made an equal payment, or may still make it",
+      cause.data.earlierPaymentId,
+    );
   if (readKeyRejection(cause) === "cancelled") {
     return new CliError(`the payment with the idempotency key "${key}" was cancelled`, {
       cause,

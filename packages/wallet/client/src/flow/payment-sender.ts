@@ -119,6 +119,7 @@ export class PaymentSender extends ExternalStore<SenderState> {
   findKeyConflict(key: string | undefined): Error | undefined {
     if (key === undefined || key === this.#key) return undefined;
     if (this.#appKey !== undefined) return keyConflict("the hook's own; pass the key only to `usePayment`");
+    if (this.#key === undefined) return undefined;
     const { status, payment, error } = this.read();
     // If the ledger has rejected the key, the status stays `unknown`, although this request can never land.
     const isRejected = isKeyError(error) && payment?.outcome !== "unknown";
@@ -155,11 +156,13 @@ export class PaymentSender extends ExternalStore<SenderState> {
     if (options?.idempotencyKey !== undefined && key !== this.#key) this.#adopt(undefined);
     const { status } = this.read();
     if (status === "pending" || status === "paid") return;
-    const idempotencyKey = (status === "unknown" ? this.#key : key) ?? createIdempotencyKey();
+    const knownKey = status === "unknown" ? this.#key : key;
+    const idempotencyKey = knownKey ?? createIdempotencyKey();
     if (idempotencyKey !== this.#key) this.#forgetKey();
     this.#isAppKey ||= options?.idempotencyKey !== undefined;
-    const call = createCall(this.#wallet, to, { ...options, idempotencyKey }, merges);
-    if (status !== "unknown") this.#call = call;
+    const origin = knownKey === undefined && { keyless: {} };
+    const call = createCall(this.#wallet, to, { ...options, ...origin, idempotencyKey }, merges);
+    if (status !== "unknown" || knownKey === undefined) this.#call = call;
     void this.#send(idempotencyKey, call.send, check);
   }
 
@@ -184,7 +187,8 @@ export class PaymentSender extends ExternalStore<SenderState> {
 
   readonly reset = (): void => {
     const { status } = this.read();
-    if (this.#appKey !== undefined || status === "pending" || status === "unknown") return;
+    const mayLand = status === "pending" || (status === "unknown" && this.#key !== undefined);
+    if (this.#appKey !== undefined || mayLand) return;
     const others = getFeed(this.#wallet).interrupted.filter(({ id }) => id !== this.#key);
     this.#adopt(listUnfinished(this.#wallet).find((open) => others.some(({ id }) => id === open.id)));
   };
@@ -251,6 +255,11 @@ export class PaymentSender extends ExternalStore<SenderState> {
   async #describeFailure(key: string, thrown: unknown): Promise<Partial<PaymentState>> {
     const error = toError(thrown);
     const { outcome } = readOutcome(thrown);
+    if (hasCode(error, "RepeatedPayment")) {
+      // The key is dropped, because a second tap with it would make the payment that the wallet has just rejected.
+      this.#key = undefined;
+      return { status: outcome, payment: undefined, error };
+    }
     const found = await readKey(this.#wallet, key).catch(() => "unreadable" as const);
     if (found === "unreadable") return { status: decideOutcome(found).outcome, error };
     const isConflict = this.#isAppKey && readKeyRejection(error) === "otherTerms";
@@ -309,6 +318,8 @@ export class PaymentSender extends ExternalStore<SenderState> {
     }
     const error = previous.payment?.outcome === payment.outcome ? previous.error : undefined;
     this.update(wasCalling ? { payment } : this.#describe(found, error));
+    // The user now sees that the payment was made, even if its call has failed. A lost call only keeps rejecting repeats.
+    if (this.read().status === "paid") this.#wallet[INTERNALS].acknowledge(key).catch(() => {});
     const hasReceipt = await this.#loadReceipt(payment);
     const isSettled = await this.#loadNextStep(payment, generation);
     if (hasReceipt && isSettled && generation === this.#generation)

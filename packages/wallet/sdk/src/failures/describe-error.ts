@@ -72,6 +72,7 @@ const BY_CODE: Readonly<
   OutputReserved: "These funds are reserved for another payment, a gift or an offer.",
   IdempotencyKeyReused: MAY_BE_PAID,
   IdempotencyKeyContested: MAY_BE_PAID,
+  RepeatedPayment: MAY_BE_PAID,
   UnknownPayment: "This payment was stopped or interrupted.",
   OutcomeUnknown: MAY_BE_PAID,
   Unauthenticated: "Cannot sign in to the payment network. Check your connection, or sign in again.",

@@ -237,7 +237,7 @@ export class Payment implements PaymentTerms {
    */
   async confirmed(options: WaitOptions = {}): Promise<BlockIndex> {
     const { pipeline } = this.#owner;
-    return runSpendingCall(pipeline, { id: this.id, signal: options?.signal }, async () => {
+    const wait = async () => {
       const waiting = checkOptions<WaitOptions & RepeatOptions>("confirmed", options, {
         signal: "signal",
         pollInterval: "number",
@@ -245,11 +245,11 @@ export class Payment implements PaymentTerms {
         onRetry: "function",
         discardsAtStart: "internal",
       });
-      const record = await pipeline.waitForEnd(this.id, waiting);
-      requireSameTerms(record, this);
-      Object.assign(this, progressOf(record));
-      return blockIndexOf(record);
-    });
+      return confirmPayment(pipeline, this, waiting);
+    };
+    return runSpendingCall(pipeline, { id: this.id, signal: options?.signal }, () =>
+      pipeline.repeats.run(this.id, {}, wait),
+    );
   }
 
   /**
@@ -268,6 +268,18 @@ export class Payment implements PaymentTerms {
   toJSON(): unknown {
     return Object.fromEntries(Object.entries(this).map(([name, value]) => [name, jsonOf(value)]));
   }
+}
+
+/** Works like `Payment.confirmed`, as a step of a longer call, whose caller does not have the payment yet. */
+export async function confirmPayment(
+  pipeline: Pipeline,
+  payment: Payment,
+  options: WaitOptions,
+): Promise<BlockIndex> {
+  const record = await pipeline.waitForEnd(payment.id, options);
+  requireSameTerms(record, payment);
+  Object.assign(payment, progressOf(record));
+  return blockIndexOf(record);
 }
 
 function progressOf(record: PaymentSummary) {

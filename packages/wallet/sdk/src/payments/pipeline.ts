@@ -5,6 +5,7 @@ import { isUntrusted } from "../network/untrusted-enclave.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { findCallRecord } from "./calls/call-records.ts";
+import { RepeatGuard } from "./calls/repeat-guard.ts";
 import { runStoppable } from "./calls/stoppable-call.ts";
 import { LedgerReader } from "./evidence/ledger-reader.ts";
 import { SeriesLocks } from "./evidence/series.ts";
@@ -81,6 +82,7 @@ export class Pipeline {
   readonly drafter: Drafter;
   readonly settler: Settler;
   readonly tracker: Tracker;
+  readonly repeats: RepeatGuard;
   readonly #options: PipelineOptions;
   readonly #takeover: Takeover;
 
@@ -100,6 +102,13 @@ export class Pipeline {
       tracker: this.tracker,
       clock: options.clock,
       reload: () => this.reload(),
+    });
+    this.repeats = new RepeatGuard({
+      records,
+      journal,
+      tracker: this.tracker,
+      source: sync.source,
+      sync: (signal) => this.sync({ signal }),
     });
     this.journal = journal;
     this.ledger = ledger;
@@ -135,6 +144,7 @@ export class Pipeline {
   /** Stops all background work. See `Tracker.close`. */
   async close(): Promise<void> {
     await Promise.all([this.tracker.close(), this.#takeover.stopped()]);
+    await this.repeats.flush();
   }
 
   /**

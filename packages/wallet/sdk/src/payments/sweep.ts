@@ -10,6 +10,8 @@ import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import { identifySweep } from "./calls/keyless-records.ts";
+import type { GuardedCall } from "./calls/repeat-guard.ts";
 import { runStoppable } from "./calls/stoppable-call.ts";
 import type { PaymentContext } from "./context.ts";
 import { liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
@@ -17,6 +19,7 @@ import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.
 import { type AmountLike, amountWithToken, requireApproval } from "./model/arguments.ts";
 import { insufficientFunds, keyStoredWithOtherTerms, sweepKeyReused } from "./model/errors.ts";
 import { isReusedInLedger } from "./model/key-errors.ts";
+import type { CallerOptions } from "./model/keyless.ts";
 import type { WaitOptions } from "./model/prepared-payment.ts";
 import { canonicalTerms, type RepeatOptions } from "./model/terms.ts";
 import { type Payee, type PayOptions, readTarget } from "./payee.ts";
@@ -31,6 +34,7 @@ import { findSweep, storeSweep } from "./sweep-records.ts";
 
 export interface SweepOptions
   extends Pick<PayOptions, "idempotencyKey" | "maxFee" | "memos">,
+    CallerOptions,
     Pick<Payee, "paymentRequestId">,
     WaitOptions {
   /** The token to sweep. Defaults to the token of `reserve`, and otherwise to 0. */
@@ -65,21 +69,28 @@ export class Sweeps {
     this.#core = core;
   }
 
-  async run(to: PublicAddress | string, options: SweepOptions & RepeatOptions, id: string): Promise<Payment> {
+  async run(
+    to: PublicAddress | string,
+    options: SweepOptions & RepeatOptions,
+    id: string,
+    guard: GuardedCall,
+  ): Promise<Payment> {
     const { pipeline } = this.#core;
     const keyed = { ...options, idempotencyKey: id };
     return pipeline.tracker.calls.run(id, { kind: "composite" }, (stopped) =>
-      runStoppable(pipeline, { ...options, id, stopped }, (scope) =>
-        this.#enqueue(new Sweep(this.#core, to, { ...keyed, ...scope }), scope.signal),
-      ),
+      runStoppable(pipeline, { ...options, id, stopped }, async (scope) => {
+        const sweep = new Sweep(this.#core, to, { ...keyed, ...scope });
+        await guard.admit(sweep.identify());
+        return this.#enqueue(sweep, guard, scope.signal);
+      }),
     );
   }
 
-  async #enqueue(sweep: Sweep, signal: AbortSignal): Promise<Payment> {
+  async #enqueue(sweep: Sweep, guard: GuardedCall, signal: AbortSignal): Promise<Payment> {
     let hasStarted = false;
     const result = this.#queue.run(async () => {
       hasStarted = true;
-      return sweep.run();
+      return sweep.run(guard);
     });
     try {
       // A sweep that has started observes the signal itself, because it may be storing a transaction.
@@ -125,7 +136,11 @@ class Sweep {
     this.#probe = this.#createIntent(1n);
   }
 
-  async run(): Promise<Payment> {
+  identify(): string {
+    return identifySweep(this.#probe);
+  }
+
+  async run(guard: GuardedCall): Promise<Payment> {
     this.#options.signal?.throwIfAborted();
     const { pipeline, pay } = this.#core;
     pipeline.requireSigner("sweep");
@@ -140,7 +155,7 @@ class Sweep {
         quote = await this.#approve(await this.#quoteFixed(intent));
       }
     }
-    const intent = { ...this.#createIntent(quote.amount), maxFee: quote.fee };
+    const intent = { ...this.#createIntent(quote.amount), maxFee: quote.fee, beforeStoring: guard.claim };
     await this.#merge(intent, quote.merges);
     return pay(intent, this.#options);
   }

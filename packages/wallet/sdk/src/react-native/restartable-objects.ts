@@ -18,7 +18,11 @@ const originals = new WeakMap<object, Readonly<Record<string, Method>>>();
 export function makeRestartable(copy: object, generation: number, supervisor: Supervisor): void {
   if (isPayment(copy)) {
     redirect(copy, async (name, args) => {
-      if (name === "confirmed" && copy.status.state === "paid") return copy.status.blockIndex;
+      if (name === "confirmed" && copy.status.state === "paid") {
+        // If no engine receives this, the payment only keeps rejecting keyless repeats.
+        supervisor.run(({ methods }) => methods.internals.acknowledge(copy.id)).catch(() => {});
+        return copy.status.blockIndex;
+      }
       const call = async (instance: Instance) => {
         const live = instance.generation === generation ? copy : await instance.methods.payment(copy.id);
         if (live === undefined) throw unknownOutcome(copy.id, undefined);

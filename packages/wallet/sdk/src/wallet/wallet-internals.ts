@@ -12,6 +12,7 @@ import type { RequestTotal } from "../history/request-total.ts";
 import { RequestTotals } from "../history/request-totals.ts";
 import type { LedgerHeights } from "../network/ledger-access.ts";
 import { findReplacement } from "../payments/calls/call-order.ts";
+import { identifyPayment } from "../payments/calls/keyless-records.ts";
 import { readSavedCall, type SavedCall } from "../payments/calls/saved-calls.ts";
 import { listCancellations } from "../payments/calls/saved-cancellations.ts";
 import { type CancelKeyOptions, cancelKey, readKey } from "../payments/cancel.ts";
@@ -175,6 +176,17 @@ export class WalletInternals {
       readHistory: (page: HistoryOptions) => readHistory(this.#core.context, this.#core.earmarks.log, page),
     };
     return readPossibleRepeats(sources, query, options.signal);
+  }
+
+  /** Records that the app has a payment's result, so that the payment no longer counts as interrupted. It never throws. */
+  acknowledge(id: string): Promise<void> {
+    return this.#core.pipeline.repeats.acknowledge(id);
+  }
+
+  /** Throws SdkError `RepeatedPayment` if `pay` would reject these payees without a key, and the store's errors. */
+  async checkKeylessRepeat(to: Payee, { signal }: Pick<WaitOptions, "signal"> = {}): Promise<void> {
+    const intent = this.#core.createIntent(to, {});
+    await this.#core.pipeline.repeats.check(intent.id, identifyPayment(intent), signal);
   }
 
   /** Returns the keys whose cancellations a hook may resume, optionally only among `candidates`. */

@@ -4,6 +4,7 @@ import { INTERNALS } from "../internals-key.ts";
 import { followVisibility, pageVisibility, type Visibility } from "../sync/schedule/app-activity.ts";
 import type { EventOptions } from "../wallet/event-stream.ts";
 import { EVENT_OPTIONS } from "../wallet/option-types.ts";
+import { acknowledgeResults } from "./acknowledged-methods.ts";
 import { checkMethods } from "./checked-methods.ts";
 import { PageSnapshot } from "./page-snapshot.ts";
 import type { PageWallet } from "./page-wallet.ts";
@@ -25,7 +26,7 @@ export async function createPageWallet(
     state = stateOf(received);
   });
   state = stateOf(served.state);
-  const { internals, ...methods } = checkMethods(served.methods);
+  const { internals, ...methods } = checkMethods(acknowledgeResults(served.methods));
   const { abandonedPayments: _, ...properties } = state;
 
   const ended = closed();

@@ -41,6 +41,7 @@ export interface SavedCall {
 
 /** Whether a call with each option can be saved. The options for waiting do not affect the payment, so they are dropped. */
 const CAN_SAVE: Readonly<Record<keyof (PayOptions & WaitOptions & RepeatOptions), boolean>> = {
+  acknowledgesLater: true,
   authorize: false,
   series: false,
   changeTo: true,
@@ -49,6 +50,7 @@ const CAN_SAVE: Readonly<Record<keyof (PayOptions & WaitOptions & RepeatOptions)
   from: true,
   idempotencyKey: true,
   inputs: true,
+  keyless: true,
   maxFee: true,
   maxInputValue: true,
   memos: true,
@@ -90,6 +92,7 @@ export async function payAndSave(
   };
   const onAdmitted = async (): Promise<void> => {
     if (claim.isHeld) return;
+    await intent.onAdmitted?.();
     const isRetry = options.savesCall?.isRetry && (await findCallRecord(records, id)) !== undefined;
     if (isRetry) needsReplacementCheck = true;
     else await recordRequest(context, records, intent);
@@ -104,6 +107,7 @@ export async function payAndSave(
   const beforeStoring = async (): Promise<void> => {
     await requireNotReplaced();
     await options.savesCall?.check?.();
+    await intent.beforeStoring?.();
     await claim.renew();
   };
   let failure: unknown;

@@ -2,7 +2,7 @@ import { isCodedError } from "../../error.ts";
 import type { Journal } from "../journal/journal.ts";
 import { decideOutcome } from "../key-outcome.ts";
 import { sweepKeyReused } from "../model/errors.ts";
-import { isReusedInLedger, readKeyRejection } from "../model/key-errors.ts";
+import { isRepeatedPayment, isReusedInLedger, readKeyRejection } from "../model/key-errors.ts";
 import { attachOutcome, type ErrorOutcome, findStatedOutcome, withOutcome } from "../model/outcome.ts";
 import { describeProgress } from "../status.ts";
 import type { Tracker } from "../submit/tracker.ts";
@@ -35,6 +35,8 @@ export async function runSpendingCall<T>(
         outcome: "unknown",
         idempotencyKey: typeof id === "string" ? id : undefined,
       });
+    // A retry with this call's id would make the second payment.
+    if (isRepeatedPayment(error)) throw error;
     // If the store is unreadable, the key may belong to a sweep.
     const isSweep =
       isReusedInLedger(error) && typeof id === "string" && (await payments.hasSweep(id).catch(() => true));

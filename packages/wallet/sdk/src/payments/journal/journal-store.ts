@@ -79,8 +79,8 @@ export class JournalStore {
       const kept = listStoredIds(after);
       for (const attemptId of listStoredIds(separated)) stored.add(attemptId);
       if (after.state.kind === "new") {
-        // A cancel request without a payment is stored, but is not indexed.
-        const hasChanged = after.cancelRequest !== undefined && after.discards !== before?.discards;
+        // A key that is stopped or superseded without a payment is stored, but is not indexed.
+        const hasChanged = after.discards !== (before?.discards ?? 0);
         if (hasChanged && !(await this.#swap(id, bytes, after))) continue;
       } else if (after !== before) {
         const isNew = before === undefined || before.state.kind === "new";

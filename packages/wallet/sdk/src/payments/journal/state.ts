@@ -32,7 +32,7 @@ import { recordAttempts } from "./attempt-history.ts";
 export type VoidReason = "expired" | "inputSpent" | "discarded" | "outputTaken" | "keyReused" | "interrupted";
 
 export type PaymentState =
-  /** No payment is stored yet. The store has a record in this state only to hold a `cancelRequest`. */
+  /** No payment is stored yet. The store has a record in this state only to hold a `cancelRequest` or `discards`. */
   | { readonly kind: "new" }
   /**
    * A call to `pay` is waiting for another payment's change. `ticket` identifies this wait, so that a build which
@@ -90,7 +90,7 @@ export interface PaymentSummary extends NamedTerms {
    * required outputs.
    */
   readonly hasCollided: boolean;
-  /** The number of times that a caller has discarded or cancelled the payment, even if it had already stopped. */
+  /** The number of times that a caller has discarded, cancelled or superseded the payment, even if it had already stopped. */
   readonly discards: number;
   /**
    * The caller's request to cancel the payment. While it is set, the payment is never in a state from which it is sent. A
@@ -194,6 +194,8 @@ export type PaymentEvent =
       readonly rejectedId?: string | undefined;
     }
   | { readonly type: "discarded" }
+  /** An equal keyless call is about to pay. If this payment is unpaid, its running calls can no longer send it. */
+  | { readonly type: "superseded" }
   /** A caller wants the payment cancelled, so the wallet stops sending it. `isFinal` also rejects all later requests. */
   | { readonly type: "cancelRequested"; readonly isFinal: boolean }
   /**
@@ -262,7 +264,8 @@ export function transition(
   // A repeated stop also counts, because it has to end the calls that started since the previous one.
   const isStop =
     event.type === "cancelRequested" && record.state.kind !== "paid" && record.cancelRequest !== "barred";
-  const discards = record.discards + Number(isDiscard || isStop);
+  const isSuperseded = event.type === "superseded" && findOutcome(record) === "unpaid";
+  const discards = record.discards + Number(isDiscard || isStop || isSuperseded);
   if (changes === undefined) return discards === record.discards ? record : { ...record, discards };
   const { state = record.state, attempts = record.attempts } = changes;
   const isStopped = state.kind === "void" || state.kind === "abandoned" || state.kind === "undecided";
@@ -360,6 +363,8 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     }
     case "discarded":
       return discard(record, "discarded");
+    case "superseded":
+      return undefined;
     case "cancelRequested": {
       const cancelRequest = event.isFinal ? "barred" : (record.cancelRequest ?? "stopped");
       // A sweep in its merges or a saved call has fixed its terms, so it becomes a payment that the caller can inspect and cancel.

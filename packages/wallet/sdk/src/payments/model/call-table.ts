@@ -64,8 +64,11 @@ const PAY_FIELDS = {
   ...WAITING,
 };
 
+/** The fields of `CallerOptions`. */
+const CALLER = ["keyless", "acknowledgesLater"];
+
 const PAY_RULES = {
-  internal: ["series", "savesCall", "discardsAtStart"],
+  internal: ["series", "savesCall", "discardsAtStart", ...CALLER],
   results: [QUOTE],
 };
 
@@ -134,7 +137,7 @@ export const CALLS = {
         approve: CALLBACK,
         ...SENDING,
       },
-      { internal: ["maxAmount", "check", "series", "tombstoneBlock", "discardsAtStart"] },
+      { internal: ["maxAmount", "check", "series", "tombstoneBlock", "discardsAtStart", ...CALLER] },
     ),
   },
   merge: {
@@ -145,7 +148,10 @@ export const CALLS = {
     ),
     options: record(SENDING),
   },
-  submit: { payment, options: record({ attempt: TEXT, ...SENDING }, { internal: ["discardsAtStart"] }) },
+  submit: {
+    payment,
+    options: record({ attempt: TEXT, ...SENDING }, { internal: ["discardsAtStart", "acknowledgesLater"] }),
+  },
   cancel: {
     payment,
     options: record(
@@ -163,7 +169,7 @@ export const CALLS = {
     amount: AMOUNT,
     options: record(
       { idempotencyKey: KEY, note: TEXT, tokenId: TOKEN_ID, ...SENDING },
-      { internal: ["discardsAtStart"] },
+      { internal: ["discardsAtStart", ...CALLER] },
     ),
   },
   "gifts.claim": { code: TEXT, options: record({ note: TEXT, subaddress: BIGINT, ...SENDING }) },

@@ -174,6 +174,16 @@ export function keyContested(): SdkError {
   );
 }
 
+/** Returns the error for a keyless repeat. It has no `idempotencyKey`, because only the caller knows which key is right. */
+export function repeatedPayment(earlierPaymentId: string): SdkError {
+  return new SdkError(
+    "RepeatedPayment",
+    "this call has no idempotency key, and an equal payment was made or may still be made, so nothing was sent; to resume " +
+      "that payment, pass `data.earlierPaymentId` as `idempotencyKey`, or to pay again, pass a new key",
+    { data: { outcome: "unknown", earlierPaymentId } },
+  );
+}
+
 export function seriesUnscanned(blockIndex: bigint): SdkError {
   return new SdkError(
     "IdempotencyKeyContested",

@@ -21,3 +21,8 @@ export function isKeyError(error: unknown): error is CodedError<string> {
   const isCoded = error instanceof SdkError || error instanceof CodedError;
   return isCoded && ["IdempotencyKeyReused", "IdempotencyKeyContested"].includes(error.code);
 }
+
+/** Returns whether a call was rejected because it has no key. The error describes an earlier payment, and not the call's own. */
+export function isRepeatedPayment(error: unknown): boolean {
+  return error instanceof SdkError && error.code === "RepeatedPayment";
+}

@@ -25,6 +25,8 @@ export interface Intent extends NamedTerms, RepeatOptions {
   readonly sender?: bigint | undefined;
   /** The id that `memoBuilder` writes to the payee memos. */
   readonly paymentRequestId?: bigint | undefined;
+  /** The request id of each payee, even if the payment has no memos. */
+  readonly requestIds?: readonly (bigint | undefined)[];
   /** Runs before the call uses the network, unless the store already shows that the key cannot pay these terms. */
   readonly onAdmitted?: () => Promise<void>;
   /** Runs just before a transaction is stored, when the outputs and open payments are current. It may reject the transaction. */

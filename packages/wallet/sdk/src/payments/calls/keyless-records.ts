@@ -1,0 +1,84 @@
+/** The records of `RepeatGuard`. They are separate from the journal, so a release without the guard ignores them. */
+import { blake2b256, bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
+import { f, message } from "@mobilecoin-ts/wire";
+import type { WalletRecords } from "../../store/wallet-records.ts";
+import { canonicalLeg, canonicalTerms, payeesOf } from "../model/terms.ts";
+import type { Intent } from "../plan/intent.ts";
+
+/** The request that a keyless payment was made for. */
+export interface KeylessOrigin {
+  /** The result of `identifyPayment` or `identifySweep`. */
+  readonly request: string;
+  /** The wallet object that made the payment. */
+  readonly caller: string;
+}
+
+/** A payment in the list of the keyless payments with an equal request. */
+export interface KeylessEntry {
+  readonly id: string;
+  readonly caller: string;
+  /** Whether the latest call for the payment has not succeeded, because it is running, has failed or was interrupted. */
+  readonly isMarked: boolean;
+}
+
+/** The record kind of an origin. The record's id is the payment's id. */
+const ORIGIN = "keyless payment";
+/** The record kind of a list. The record's id is the request. */
+const LIST = "keyless request";
+
+const originCodec = message<KeylessOrigin>("KeylessOrigin", { request: f.string(1), caller: f.string(2) });
+
+const listCodec = message<{ readonly entries: readonly KeylessEntry[] }>("KeylessList", {
+  entries: f.repeated(
+    1,
+    message<KeylessEntry>("KeylessEntry", { id: f.string(1), caller: f.string(2), isMarked: f.bool(3) }),
+  ),
+});
+
+/** Returns a string that is equal for payments with the same payees, amounts and request ids, or gifts with the same amount and note. */
+export function identifyPayment({ terms, requestIds }: Pick<Intent, "terms" | "requestIds">): string {
+  if (terms.purpose !== "pay") return hash([canonicalTerms(terms), terms.detail]);
+  const payees = payeesOf(terms).map((leg, i) => `${canonicalLeg(leg)} ${requestIds?.[i] ?? 0n}`);
+  return hash(["pay", ...payees.sort()]);
+}
+
+/** Returns a string that is equal for sweeps with the same recipient and token. */
+export function identifySweep({ terms }: Pick<Intent, "terms">): string {
+  return hash(["sweep", canonicalTerms({ ...terms, amount: 0n })]);
+}
+
+function hash(parts: readonly string[]): string {
+  return bytesToHex(blake2b256("mobilecoin-ts keyless request", utf8(JSON.stringify(parts))));
+}
+
+/** Returns a payment's origin, or undefined if its first call had a key. */
+export async function findOrigin(records: WalletRecords, id: string): Promise<KeylessOrigin | undefined> {
+  const bytes = await records.get(ORIGIN, id);
+  return bytes && originCodec.decode(bytes);
+}
+
+export async function storeOrigin(records: WalletRecords, id: string, origin: KeylessOrigin): Promise<void> {
+  await records.update(ORIGIN, id, () => originCodec.encode(origin));
+}
+
+/** Returns a request's payments in the order of their calls. */
+export async function readEntries(records: WalletRecords, request: string): Promise<readonly KeylessEntry[]> {
+  return decodeEntries(await records.get(LIST, request));
+}
+
+/** Changes a request's list atomically, and returns the result. */
+export async function updateEntries(
+  records: WalletRecords,
+  request: string,
+  change: (entries: readonly KeylessEntry[]) => readonly KeylessEntry[],
+): Promise<readonly KeylessEntry[]> {
+  const stored = await records.update(LIST, request, (bytes) => {
+    const entries = change(decodeEntries(bytes));
+    return entries.length === 0 ? undefined : listCodec.encode({ entries });
+  });
+  return decodeEntries(stored);
+}
+
+function decodeEntries(bytes: Uint8Array | undefined): readonly KeylessEntry[] {
+  return bytes === undefined ? [] : listCodec.decode(bytes).entries;
+}

@@ -1,0 +1,229 @@
+import { setImmediate } from "node:timers/promises";
+import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { SdkError } from "../../error.ts";
+import { REPEAT_MS } from "../../history/possible-repeats.ts";
+import { mainnet } from "../../network/mainnet.ts";
+import { SimulatedPhone } from "../../react-native/testing/simulated-phone.ts";
+import { memoryStore } from "../../store/memory-store.ts";
+import type { Store } from "../../store/store.ts";
+import type { MemoryLedger } from "../../testing/memory-ledger.ts";
+import { ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../../testing/people.ts";
+import type { OpenWallet } from "../../wallet/opened-wallet.ts";
+import { openWallet as openInWorker } from "../../worker/open-wallet.ts";
+import { serveWallets } from "../../worker/serve-wallets.ts";
+import { readOutcome } from "../model/outcome.ts";
+
+const phrase = generateMnemonic();
+const alice = AccountKey.fromMnemonic(phrase);
+const shop = AccountKey.random().defaultSubaddress;
+const order = { to: shop, amount: MOB };
+const REPEATED = { code: "RepeatedPayment" };
+
+let ledger: MemoryLedger;
+let store: Store;
+
+beforeEach(() => {
+  ledger = ledgerOfStrangers();
+  ledger.fund(alice.defaultSubaddress, Array<bigint>(4).fill(5n * MOB));
+  store = memoryStore();
+  vi.useFakeTimers({ toFake: ["Date"] });
+});
+afterEach(() => vi.useRealTimers());
+
+const open = () => walletOf(alice, ledger, store);
+const leaveRecentPast = () => vi.setSystemTime(Date.now() + REPEAT_MS);
+
+/** Returns options that abort a call once the node has its transaction. */
+function abortingAfterProposal() {
+  const stop = new AbortController();
+  const propose = ledger.propose.bind(ledger);
+  vi.spyOn(ledger, "propose").mockImplementationOnce(async (tx) => {
+    await propose(tx);
+    stop.abort();
+    throw new Error("the connection was lost");
+  });
+  return { ...QUICKLY, signal: stop.signal };
+}
+
+/** Returns the id that a call's `RepeatedPayment` error names. */
+async function readEarlierId(call: Promise<unknown>): Promise<string> {
+  const error = await call.catch((thrown: unknown) => thrown);
+  if (!(error instanceof SdkError && error.is("RepeatedPayment"))) throw new Error(`not rejected: ${error}`);
+  expect([error.retryable, error.data.idempotencyKey]).toEqual([false, undefined]);
+  expect(readOutcome(error)).toEqual({ outcome: "unknown", idempotencyKey: undefined });
+  return error.data.earlierPaymentId;
+}
+
+test.each<[string, (wallet: OpenWallet, options: object) => Promise<unknown>]>([
+  ["pay", (wallet, options) => wallet.pay(order, options)],
+  ["sweep", (wallet, options) => wallet.sweep(shop, options)],
+  ["gifts.create", (wallet, options) => wallet.gifts.create(MOB, options)],
+])("an interrupted %s rejects its repeats until it is resumed", async (_, call) => {
+  await using first = await open();
+  await expect(call(first, abortingAfterProposal())).rejects.toThrow();
+  const idempotencyKey = await readEarlierId(call(first, QUICKLY));
+
+  leaveRecentPast();
+  await using second = await open();
+  expect(await readEarlierId(call(second, QUICKLY))).toBe(idempotencyKey);
+  await call(second, { ...QUICKLY, idempotencyKey });
+  expect(listTransactions(ledger)).toHaveLength(1);
+
+  ledger.fund(alice.defaultSubaddress, [MOB]);
+  await call(second, QUICKLY);
+  expect(listTransactions(ledger)).toHaveLength(2);
+});
+
+test("a wallet object repeats its own payments, and another one waits until they are not recent", async () => {
+  await using first = await open();
+  const concurrent = await Promise.all([first.pay(order, QUICKLY), first.pay(order, QUICKLY)]);
+  await Promise.all(concurrent.map((payment) => payment.confirmed(QUICKLY)));
+  await (await first.pay(order, QUICKLY)).confirmed(QUICKLY);
+  const latest = await first.pay(order, QUICKLY);
+  await latest.confirmed(QUICKLY);
+  expect(listTransactions(ledger)).toHaveLength(4);
+
+  await using second = await open();
+  vi.setSystemTime(Date.now() + REPEAT_MS - 1);
+  expect(await readEarlierId(second.pay(order))).toBe(latest.id);
+  vi.setSystemTime(Date.now() + 1);
+  await second.pay(order, QUICKLY);
+  expect(listTransactions(ledger)).toHaveLength(5);
+});
+
+test("only an equal keyless request is rejected", async () => {
+  await using wallet = await open();
+  const other = { to: alice.defaultSubaddress, amount: 2n * MOB };
+  await wallet.pay([order, other], abortingAfterProposal()).catch(() => {});
+  await wallet.gifts.create(MOB, { ...abortingAfterProposal(), note: "Ann" }).catch(() => {});
+  await expect(wallet.pay([other, order], { fee: MOB })).rejects.toMatchObject(REPEATED);
+  await wallet.pay([order, other], { ...QUICKLY, idempotencyKey: `generated-${"0".repeat(32)}` });
+  await wallet.pay(
+    [order, other].map((payee) => ({ ...payee, paymentRequestId: 7n })),
+    QUICKLY,
+  );
+  await wallet.gifts.create(MOB, { ...QUICKLY, note: "Bob" });
+  expect(listTransactions(ledger)).toHaveLength(5);
+});
+
+test("an aborted wait marks a payment again, and an unpaid payment rejects nothing", async () => {
+  await using wallet = await open();
+  await using other = await open();
+  ledger.fate = "forgotten";
+  const payment = await wallet.pay(order, QUICKLY);
+  leaveRecentPast();
+  expect(await readEarlierId(other.pay(order))).toBe(payment.id);
+
+  const abort = () => expect(payment.confirmed({ signal: AbortSignal.abort() })).rejects.toThrow();
+  await abort();
+  expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
+  await wallet.submit(payment, QUICKLY);
+  await wallet.pay(order, QUICKLY);
+
+  await abort();
+  for (let block = 0; block < 51; block++) ledger.fund(shop, [1n]);
+  ledger.fate = "appended";
+  await (await other.pay(order, QUICKLY)).confirmed(QUICKLY);
+});
+
+test("of two wallet objects that race, one pays, and the other names that payment", async () => {
+  await using first = await open();
+  await using second = await open();
+  const calls = [first.pay(order, QUICKLY), second.pay(order, QUICKLY)];
+  const results = await Promise.allSettled(calls);
+  const winner = await Promise.any(calls);
+  expect(await readEarlierId(calls[results.findIndex(({ status }) => status === "rejected")]!)).toBe(
+    winner.id,
+  );
+  expect(listTransactions(ledger)).toHaveLength(1);
+});
+
+test.each([
+  ["earlier", 0],
+  ["later", 1],
+])("the %s of two running calls cannot pay after the other one has", async (_, slow) => {
+  await using first = await open();
+  await using second = await open();
+  const gates = [first, second].map((wallet) => ({
+    wallet,
+    reached: Promise.withResolvers<void>(),
+    opened: Promise.withResolvers<void>(),
+  }));
+  const calls = [];
+  for (const { wallet, reached, opened } of gates) {
+    const authorize = () => {
+      reached.resolve();
+      return opened.promise;
+    };
+    calls.push(wallet.pay(order, { ...QUICKLY, authorize }));
+    await reached.promise;
+  }
+  gates[1 - slow]!.opened.resolve();
+  const winner = await calls[1 - slow]!;
+  gates[slow]!.opened.resolve();
+  expect(await readEarlierId(calls[slow]!)).toBe(winner.id);
+  expect(listTransactions(ledger)).toHaveLength(1);
+});
+
+test("a call that has crashed before it stored a transaction rejects nothing", async () => {
+  await using first = await open();
+  const reached = Promise.withResolvers<void>();
+  const authorize = () => new Promise<void>(() => reached.resolve());
+  const crashed = first.pay(order, { authorize }).catch(() => {});
+  await reached.promise;
+  await using second = await open();
+  await (await second.pay(order, QUICKLY)).confirmed(QUICKLY);
+  await first.close();
+  await crashed;
+});
+
+test.each([true, false])(
+  "a worker's payment is interrupted unless the page has it: %s",
+  async (isDelivered) => {
+    const channel = new MessageChannel();
+    const answered = Promise.withResolvers<void>();
+    serveWallets(
+      { network: ledger, store },
+      {
+        addEventListener: (type, listener) =>
+          channel.port2.addEventListener(type, ({ data, ports: [port] }) => {
+            const post = port!.postMessage.bind(port);
+            vi.spyOn(port!, "postMessage").mockImplementation((message) => {
+              const isResult = message.kind === "answer" && ledger.proposed.length > 0;
+              if (isResult) answered.resolve();
+              if (isDelivered || !isResult) post(message);
+            });
+            listener({ data, ports: [port!] });
+          }),
+      },
+    );
+    channel.port2.start();
+    const page = await openInWorker({ account: phrase, network: mainnet, worker: channel.port1 });
+    const call = page.pay(order, QUICKLY);
+    await answered.promise;
+    if (isDelivered) await call.then(() => page.close());
+    else await setImmediate();
+    channel.port1.close();
+
+    leaveRecentPast();
+    await using next = await open();
+    await next.pay(order, QUICKLY).catch((error: unknown) => expect(error).toMatchObject(REPEATED));
+    expect(listTransactions(ledger)).toHaveLength(isDelivered ? 2 : 1);
+  },
+);
+
+test("a React Native wallet is one wallet object across the crashes of its engine", async () => {
+  const phone = new SimulatedPhone(ledger);
+  await using wallet = await phone.open({ account: phrase, store });
+  phone.onStep = () => {
+    if (ledger.proposed.length > 0 && phone.views.length === 1) phone.view.terminate();
+  };
+  await (await wallet.pay(order)).confirmed();
+  phone.view.terminate();
+  await (await wallet.pay(order)).confirmed();
+  expect(listTransactions(ledger)).toHaveLength(2);
+
+  await using other = await new SimulatedPhone(ledger).open({ account: phrase, store });
+  await readEarlierId(other.pay(order));
+});

@@ -1,0 +1,29 @@
+// Pages and hooks load this module, so it must not import cryptography.
+
+/** @internal The facts about a public call that had no idempotency key. */
+export interface KeylessCall {
+  /** Identifies the app's wallet object, if that outlives the wallet that runs the call. */
+  readonly caller?: string;
+  /** The payments of that object's other calls in progress. */
+  readonly running?: readonly string[];
+  /** Whether the user has seen the earlier payments and chosen to pay anyway. The payment is then only recorded. */
+  readonly isApproved?: boolean;
+}
+
+/** The internal options with which a layer between the app and the wallet describes the app's call to `RepeatGuard`. */
+export interface CallerOptions {
+  /** @internal Set if the public call had no key, so that `idempotencyKey` was generated for it. */
+  readonly keyless?: KeylessCall | undefined;
+  /**
+   * @internal Receives the payment's id at the start of the call. The call then counts as interrupted until the layer has
+   * its result, and passes the id to `WalletInternals.acknowledge`.
+   */
+  readonly acknowledgesLater?: ((id: string) => void) | undefined;
+}
+
+/** Returns a public call's options, with `keyless` set if they have no key. */
+export function markKeyless<Options extends CallerOptions & { readonly idempotencyKey?: string }>(
+  options: Options,
+): Options {
+  return (options.idempotencyKey ?? undefined) === undefined ? { ...options, keyless: {} } : options;
+}
