@@ -204,7 +204,7 @@ describe("mobilecoin send", () => {
       const order = { idempotencyKey: "new", isConfirmed: true };
       const warn = (flags = {}) =>
         warnOfRepeatedRequest({ terminal }, session, order, { to: invoice, ...flags });
-      for (const flags of [{ yes: true }, { json: true }]) await warn(flags);
+      for (const flags of [{ yes: true, idempotencyKey: "new" }, { json: true }]) await warn(flags);
       terminal.input.write("n\n");
       await expect(warn()).rejects.toThrow("not confirmed");
       terminal.input.write("y\n");

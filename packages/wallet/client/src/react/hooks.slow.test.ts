@@ -524,3 +524,21 @@ test("the hook reports misplaced arguments, and starts no payment", async () => 
   await expect(Reflect.apply(hook.now.cancel, undefined, [{ maxFee: 1n }])).rejects.toThrow("cancel()");
   expect(ledger.proposed).toEqual([]);
 });
+
+test("a hook without a key does not repeat another tab's payment, however often the user taps", async () => {
+  const first = await mountApp();
+  const second = await mountApp();
+  first.now.send.pay(invoice);
+  await poll(() => first.now.send.status).toBe("paid");
+
+  for (let tap = 0; tap < 2; tap++) {
+    const { error } = second.now.send;
+    second.now.send.pay(invoice);
+    await poll(() => (second.now.send.error ?? error) !== error).toBe(true);
+    expect(second.now.send).toMatchObject({ status: "unknown", error: { code: "RepeatedPayment" } });
+  }
+  expect(await countPayments()).toBe(1n);
+  second.now.send.pay(invoice, { idempotencyKey: createIdempotencyKey() });
+  await poll(() => second.now.send.status).toBe("paid");
+  expect(await countPayments()).toBe(2n);
+});
