@@ -1,6 +1,6 @@
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { memoryStore, type Network, openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, memoryStore, type Network, openWallet } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { waitUntil } from "../../testkit/time/wait-until.ts";
 import type { FogDeployment } from "./fog-deployment.ts";
@@ -68,7 +68,10 @@ export class WalletOracle implements AsyncDisposable {
 
 async function pay(from: Wallet, to: Wallet, amount: bigint, signal: AbortSignal): Promise<bigint> {
   const waiting = { signal, pollInterval: POLL_INTERVAL_MS };
-  const payment = await from.pay({ to: to.address, amount }, waiting);
+  const payment = await from.pay(
+    { to: to.address, amount },
+    { ...waiting, idempotencyKey: createIdempotencyKey() },
+  );
   return (await payment.confirmed(waiting)) + 1n;
 }
 

@@ -176,6 +176,6 @@ describe("wallet", () => {
       data: { result: "InvalidRangeProof" },
     });
     ledger.fate = "appended";
-    await expect(wallet.pay(toBob(MOB))).resolves.toBeDefined();
+    await expect(wallet.pay(toBob(MOB), { idempotencyKey: "another order" })).resolves.toBeDefined();
   });
 });
