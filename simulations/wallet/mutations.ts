@@ -9,6 +9,11 @@ interface WalletMutation extends Mutation<Property> {
 
 const SDK = "packages/wallet/sdk/src";
 const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
+const NO_REPEAT_GUARD = {
+  file: `${SDK}/payments/calls/repeat-guard.ts`,
+  find: "await task(steps ?? KEYED)",
+  replace: "await task(KEYED)",
+};
 const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
 
 /**
@@ -245,19 +250,15 @@ export const MUTATIONS: readonly WalletMutation[] = [
     name: "keyless-retry-pays-again",
     violates: "paidTwice",
     features: ["keylessApp"],
-    edits: [
-      {
-        file: `${SDK}/payments/calls/repeat-guard.ts`,
-        find: "await task(steps ?? KEYED)",
-        replace: "await task(KEYED)",
-      },
-    ],
+    edits: [NO_REPEAT_GUARD],
   },
   {
+    // The repeat guard is removed too, because it would reject the retry.
     name: "retry-after-rejection",
     violates: "paidTwice",
     features: ["keyless"],
     edits: [
+      NO_REPEAT_GUARD,
       {
         file: `${SDK}/payments/submit/reducer.ts`,
         find: "intent?.hasGeneratedId === true && rejection !== undefined",

@@ -95,7 +95,7 @@ test("a payment is rejected with the requested code", async () => {
     data: { result: "MemosNotAllowed" },
   });
   await devnet.heal();
-  await (await wallet.pay(payment())).confirmed();
+  await (await wallet.pay(payment(), { idempotencyKey: "another order" })).confirmed();
 });
 
 test("a payment succeeds even if its response is lost", async () => {

@@ -265,7 +265,7 @@ export function transition(
   const isStop =
     event.type === "cancelRequested" && record.state.kind !== "paid" && record.cancelRequest !== "barred";
   const isSuperseded = event.type === "superseded" && findOutcome(record) === "unpaid";
-  const discards = record.discards + Number(isDiscard || isStop || isSuperseded);
+  const discards = record.discards + Number(isDiscard || isStop) + Number(isSuperseded);
   if (changes === undefined) return discards === record.discards ? record : { ...record, discards };
   const { state = record.state, attempts = record.attempts } = changes;
   const isStopped = state.kind === "void" || state.kind === "abandoned" || state.kind === "undecided";
