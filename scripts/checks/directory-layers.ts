@@ -31,7 +31,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["credentials/", "masking/", "prices/", "privacy/", "recipients/", "sharing/", "sync/"],
     ["activity/", "gateway/", "ledger-device/", "notifications/"],
     ["spend/"],
-    ["payments/", "history/possible-repeats.ts"],
+    ["payments/"],
     ["pay/"],
     ["contacts/", "receive/", "settings/", "start/"],
     ["home/"],

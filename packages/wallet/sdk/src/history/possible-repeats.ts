@@ -1,23 +1,18 @@
 /** The rule by which every app selects the earlier payments that it names before the user confirms a new one. */
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { Payment } from "../payments/payment.ts";
+import type { HistoryEntry } from "./entry.ts";
 
 /** The time during which an equal payment may be an accidental repeat, in milliseconds. */
 export const REPEAT_MS = 10 * 60_000;
 
 type EarlierPayment = Pick<Payment, "id" | "outcome" | "status" | "amount" | "tokenId" | "createdAt">;
 
-/** The fields of a history entry that show when a payment was confirmed, in Unix seconds. */
-interface DatedEntry {
-  readonly paymentId?: string | undefined;
-  readonly time: bigint | undefined;
-}
-
 interface RepeatContext {
   /** The payment under review, if its amount is known. */
   readonly order: (Amount & { readonly id?: string }) | undefined;
   /** The newest history entries, which show when payments were confirmed. */
-  readonly history: readonly DatedEntry[];
+  readonly history: readonly Pick<HistoryEntry, "paymentId" | "time">[];
   /** The last block that the balance and the history include, if known. */
   readonly syncedBlock: BlockIndex | undefined;
   /** The current time in Unix milliseconds. */
@@ -47,7 +42,7 @@ export function listPossibleRepeats<Earlier extends EarlierPayment>(
 }
 
 /** Returns whether a history entry is recent enough to affect `listPossibleRepeats`. */
-export function isRecentEntry({ time }: DatedEntry, now: number): boolean {
+export function isRecentEntry({ time }: Pick<HistoryEntry, "time">, now: number): boolean {
   return time !== undefined && now - Number(time) * 1000 < REPEAT_MS;
 }
 

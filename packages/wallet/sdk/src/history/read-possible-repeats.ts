@@ -2,12 +2,14 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { reasonOf, wallClock } from "@mobilecoin-ts/runtime";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { AccountSource } from "../account/account-source.ts";
 import { readContact } from "../payments/contacts.ts";
 import type { Journal } from "../payments/journal/journal.ts";
 import type { PaymentSummary } from "../payments/journal/state.ts";
 import type { Payment } from "../payments/payment.ts";
+import { describeProgress } from "../payments/status.ts";
 import type { HistoryEntry, HistoryOptions } from "./entry.ts";
-import { isRecentEntry, listPossibleRepeats, REPEAT_MS } from "./possible-repeats.ts";
+import { isRecentEntry, isUnsynced, listPossibleRepeats, REPEAT_MS } from "./possible-repeats.ts";
 
 /** A payment under review. */
 export interface RepeatQuery extends Amount {
@@ -67,6 +69,17 @@ export async function readPossibleRepeats(
   const order = { value, tokenId, ...(id !== undefined && { id }) };
   const candidates = records.filter(isToRecipient).map(sources.toPayment);
   return { payments: listPossibleRepeats(candidates, { order, history, syncedBlock, now }), historyFailure };
+}
+
+/** Returns whether a payment is paid, and recent by the rule of `listPossibleRepeats`. It reads at most the payment's block. */
+export async function isRecentlyPaid({ outputs }: AccountSource, payment: PaymentSummary): Promise<boolean> {
+  if (payment.state.kind !== "paid") return false;
+  const now = wallClock.now();
+  if (now - Number(payment.createdAt) < REPEAT_MS) return true;
+  if (isUnsynced(describeProgress(payment), outputs.blockCount - 1n)) return true;
+  const { blockIndex } = payment.state;
+  const blocks = await outputs.readBlocks({ from: blockIndex, to: blockIndex + 1n, limit: 1 });
+  return blocks.some((block) => isRecentEntry(block, now));
 }
 
 async function isKeyUsed({ journal, hasSyncedLock }: RepeatSources, id: string): Promise<boolean> {

@@ -20,6 +20,7 @@ import {
   isStoppedFor,
   needsTransaction,
   type PaymentRecord,
+  type PaymentSummary,
   requireNotDiscarded,
   requireNotStopped,
   requireSameTerms,
@@ -64,6 +65,8 @@ export const TOMBSTONE_DISTANCE = 50n;
 export interface PipelineOptions extends BuildContext, PaceOptions {
   readonly records: WalletRecords;
   readonly earmarks: Earmarks;
+  /** See `RepeatGuard`. */
+  readonly isRecentlyPaid: (payment: PaymentSummary) => Promise<boolean>;
   readonly tombstoneDistance: bigint | undefined;
   readonly knownBlockCount?: (() => bigint) | undefined;
   readonly targetOutputCount?: number | undefined;
@@ -107,7 +110,7 @@ export class Pipeline {
       records,
       journal,
       tracker: this.tracker,
-      source: sync.source,
+      isRecentlyPaid: options.isRecentlyPaid,
       sync: (signal) => this.sync({ signal }),
     });
     this.journal = journal;

@@ -9,9 +9,7 @@
  * Every call for a payment marks its entry at the start, and clears the mark only after it has succeeded. A failure or a
  * crash therefore needs no write.
  */
-import { abortable, LruMap, TaskQueue, wallClock } from "@mobilecoin-ts/runtime";
-import type { AccountSource } from "../../account/account-source.ts";
-import { isRecentEntry, isUnsynced, REPEAT_MS } from "../../history/possible-repeats.ts";
+import { abortable, LruMap, TaskQueue } from "@mobilecoin-ts/runtime";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import type { Journal } from "../journal/journal.ts";
 import { findOutcome, type PaymentSummary } from "../journal/state.ts";
@@ -20,7 +18,6 @@ import { isRepeatedPayment } from "../model/key-errors.ts";
 import type { CallerOptions, KeylessCall } from "../model/keyless.ts";
 import { UNKNOWN_TERMS } from "../model/terms.ts";
 import type { Intent } from "../plan/intent.ts";
-import { describeProgress } from "../status.ts";
 import type { Tracker } from "../submit/tracker.ts";
 import { callListener } from "./call-listener.ts";
 import {
@@ -40,7 +37,8 @@ interface GuardParts {
   readonly records: WalletRecords;
   readonly journal: Journal;
   readonly tracker: Pick<Tracker, "closing" | "isBusy">;
-  readonly source: AccountSource;
+  /** Returns whether a paid payment is recent enough for the repeat warning. */
+  readonly isRecentlyPaid: (payment: PaymentSummary) => Promise<boolean>;
   readonly sync: (signal: AbortSignal) => Promise<void>;
 }
 
@@ -289,16 +287,9 @@ export class RepeatGuard {
     return payment !== undefined && findOutcome(payment) !== "unpaid" ? payment : undefined;
   }
 
-  /** Returns whether a payment that is not unpaid is marked, undecided, or recent by the rule of `listPossibleRepeats`. */
+  /** Returns whether a payment that is not unpaid is marked, undecided, or recent. */
   async #mayBeUnknown({ isMarked }: KeylessEntry, payment: PaymentSummary): Promise<boolean> {
-    if (isMarked || payment.state.kind !== "paid") return true;
-    const { outputs } = this.#parts.source;
-    const now = wallClock.now();
-    if (now - Number(payment.createdAt) < REPEAT_MS) return true;
-    if (isUnsynced(describeProgress(payment), outputs.blockCount - 1n)) return true;
-    const { blockIndex } = payment.state;
-    const blocks = await outputs.readBlocks({ from: blockIndex, to: blockIndex + 1n, limit: 1 });
-    return blocks.some((block) => isRecentEntry(block, now));
+    return isMarked || payment.state.kind !== "paid" || this.#parts.isRecentlyPaid(payment);
   }
 }
 
