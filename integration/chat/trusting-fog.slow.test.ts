@@ -83,6 +83,9 @@ test("a long chain needs a first block once, and only a rescan moves it forward"
   expect(await start(9_000_000n)).toBe(4_000_000n);
   expect([await start(), await start(undefined, true)]).toEqual([4_000_000n, 4_000_000n]);
   expect([await start(7n), await start(8n), await start(9n, true), await start()]).toEqual([7n, 7n, 9n, 9n]);
+
+  vi.spyOn(access, "networkState").mockRejectedValue(new Error("a restart must not need the nodes"));
+  expect(await start(9n)).toBe(9n);
 });
 
 test("a short chain is scanned whole", async () => {
