@@ -227,3 +227,15 @@ test("a React Native wallet is one wallet object across the crashes of its engin
   await using other = await new SimulatedPhone(ledger).open({ account: phrase, store });
   await readEarlierId(other.pay(order));
 });
+
+test("a repeat that the user has approved is paid, and rejects later ones", async () => {
+  await using first = await open();
+  await using second = await open();
+  await first.pay(order, QUICKLY);
+  const approved = await second.pay(order, {
+    ...QUICKLY,
+    idempotencyKey: "generated",
+    keyless: { isApproved: true },
+  });
+  expect(await readEarlierId(first.pay(order))).toBe(approved.id);
+});
