@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { u64le, utf8 } from "@mobilecoin-ts/crypto";
 import { expect, test, vi } from "vitest";
+import { createIdempotencyKey } from "../payments/model/random-key.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import { ledgerOfStrangers, MOB } from "../testing/people.ts";
@@ -24,7 +25,10 @@ test.each([{}, { rescan: true }, { history: "paged" }] as const)(
     const get = vi.spyOn(store, "get");
     for (let run = 0; run < 2; run++) {
       await using wallet = await openWallet({ account, network, store, ...options });
-      const payment = await wallet.pay({ to: wallet.address, amount: MOB });
+      const payment = await wallet.pay(
+        { to: wallet.address, amount: MOB },
+        { idempotencyKey: createIdempotencyKey() },
+      );
       await payment.confirmed();
       const [receipt] = await payment.receipts();
       expect(await wallet.verifyReceipt(receipt!.text)).toMatchObject({ state: "received" });
