@@ -1,10 +1,16 @@
-import { AccountKey, GIFT_CODE_SUBADDRESS, readPrintable } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS, GIFT_CODE_SUBADDRESS, readPrintable } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import { keyImagesOf, recoverOnetimePrivateKey, recoverSharedSecret } from "@mobilecoin-ts/transaction";
 import { findGiftKey } from "@mobilecoin-ts/transaction/internal";
 import { LocalRingSigner, signUnsignedTx, syncTxos } from "@mobilecoin-ts/transaction/offline";
+import { f, message } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
+import { encodeEntries } from "../account/archive/history-chunk.ts";
+import { ownedCodec } from "../account/outputs/output-record.ts";
+import { isGift } from "../account/outputs/wallet-tx-out.ts";
+import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "../account/state/stored-state.ts";
+import { WalletState } from "../account/state/wallet-state.ts";
 import { formatRandomKey } from "../payments/model/random-key.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import { formatViewKeys, GIFT_WARNINGS, parseViewKeys } from "../signing/view-keys.ts";
@@ -114,7 +120,7 @@ describe.each([
     expect(JSON.parse(wallet.viewKeysFile()).warning).toBe(GIFT_WARNINGS.possible);
     await wallet.sync();
     const file = wallet.viewKeysFile();
-    expect(JSON.parse(file).warning).toBe(isDangerous ? GIFT_WARNINGS.certain : undefined);
+    expect(JSON.parse(file).warning).toBe(isDangerous ? GIFT_WARNINGS.certain : GIFT_WARNINGS.possible);
     expect(JSON.parse(formatViewKeys(parseViewKeys(file))).warning).toBe(GIFT_WARNINGS.possible);
   });
 });
@@ -127,6 +133,63 @@ test.each([named, random])(
     expect([gift.createdIn, revealsSpendKey(gift.code)]).toEqual([3n, false]);
   },
 );
+
+describe("the stored form of a gift", () => {
+  const view = alice.viewAccountKey();
+  /** The fields of a state that release 0.11 reads as owned outputs, and its unclaimed outputs. */
+  const earlierState = message("StoredState", {
+    owned: f.repeated(6, ownedCodec),
+    unclaimed: f.repeatedBytes(7),
+    spent: f.repeated(12, ownedCodec),
+  });
+
+  async function scan(ledger: MemoryLedger, state = new WalletState(alice)): Promise<WalletState> {
+    for await (const block of ledger.blocks(state.blockCount, 10n)) state.apply(block);
+    return state;
+  }
+
+  test.each([
+    [createHashedGift, 0, 1],
+    [createUnhashedGift, 1, 0],
+  ])("is owned for an earlier release only without a hashed key (%#)", async (create, owned, unclaimed) => {
+    const state = await scan(await create(named));
+    const earlier = earlierState.decode(state.store());
+    expect(earlier.owned.filter(({ output }) => output.value === 2n * MOB)).toHaveLength(owned);
+    expect(earlier.unclaimed).toHaveLength(unclaimed);
+    expect(decodeStoredState(view, state.store()).unclaimed).toEqual([]);
+    expect(new WalletState(alice, [], undefined, state.store()).outputs).toEqual(state.outputs);
+  });
+
+  test("is change with another public key once the gift is spent", async () => {
+    const ledger = await createHashedGift(named);
+    await using wallet = await walletOf(alice, ledger);
+    await (await wallet.gifts.cancel((await wallet.gifts.list())[0]!)).confirmed(QUICKLY);
+    const state = await scan(ledger);
+    const gift = state.outputs.find(isGift)!;
+    const chunk = message("History", { spent: f.repeated(1, ownedCodec) });
+    for (const { spent } of [
+      earlierState.decode(state.store()),
+      chunk.decode(encodeEntries({ spent: [gift], locks: [] })),
+    ]) {
+      const record = spent.find(({ keyImage }) => equalBytes(keyImage, gift.keyImage))!;
+      expect(record.subaddressIndex).toBe(CHANGE_SUBADDRESS);
+      expect(Point.tryDecode(record.output.txOut.publicKey)).toBeUndefined();
+    }
+    expect(new WalletState(alice, [], undefined, state.store()).outputs).toEqual(state.outputs);
+  });
+
+  test("is unclaimed while the gift's spend check is pending", async () => {
+    const state = await scan(await createHashedGift(named), new WalletState(view));
+    const unverified = state
+      .listUnclaimed()
+      .map((found) => ({ found, subaddressIndex: GIFT_CODE_SUBADDRESS }));
+    const stored = joinPieces(new StateEncoder(view).piecesOf({ ...EMPTY_STATE, unverified }));
+    expect(decodeStoredState(view, stored)).toMatchObject({
+      unverified: [],
+      unclaimed: [{ blockIndex: 2n }],
+    });
+  });
+});
 
 test("the spend key finds the gifts that a view-only wallet has stored as unclaimed", async () => {
   const network = await createHashedGift(named);

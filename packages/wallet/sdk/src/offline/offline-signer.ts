@@ -18,7 +18,6 @@ import {
 } from "@mobilecoin-ts/transaction/offline";
 import type { AccountSource } from "../account/account-source.ts";
 import { isGift } from "../account/outputs/wallet-tx-out.ts";
-import { coversAllBlocksThrough } from "../account/state/coverage.ts";
 import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import { SdkError } from "../error.ts";
 import { accountIdOf } from "../payments/signer-files.ts";
@@ -65,18 +64,16 @@ export function viewKeysFileOf(keys: AccountKeys, source: AccountSource): string
     ...(address.fogReportUrl === "" ? {} : { address }),
     ...(firstBlock === undefined ? {} : { firstBlock }),
   };
-  return formatViewKeysFile(viewKeys, findGiftWarning(account, source));
+  return formatViewKeysFile(viewKeys, selectGiftWarning(account, source.outputs));
 }
 
-/** Returns a warning unless the wallet has the account's whole history, and all gifts in it have hashed keys. */
-function findGiftWarning(account: AccountKey, { outputs, heights }: AccountSource): string | undefined {
-  const { blockCount, coverage, history, unverified } = outputs;
-  const known = [...(history.isPaged ? outputs.unspent() : outputs.outputs), ...unverified];
-  if (known.some((output) => isGift(output) && findGiftKey(account, output.txOut) === undefined))
-    return GIFT_WARNINGS.certain;
-  const isSynced = blockCount > 0n && blockCount >= heights.known;
-  const isComplete = isSynced && !history.isPaged && coversAllBlocksThrough(coverage, blockCount - 1n);
-  return isComplete ? undefined : GIFT_WARNINGS.possible;
+/** Returns the warning about gifts without hashed keys. Such a gift can be pending or unsynced, so it is never ruled out. */
+function selectGiftWarning(account: AccountKey, outputs: OwnedOutputs): string {
+  const known = [...(outputs.history.isPaged ? outputs.unspent() : outputs.outputs), ...outputs.unverified];
+  const isCertain = known.some(
+    (output) => isGift(output) && findGiftKey(account, output.txOut) === undefined,
+  );
+  return isCertain ? GIFT_WARNINGS.certain : GIFT_WARNINGS.possible;
 }
 
 /**

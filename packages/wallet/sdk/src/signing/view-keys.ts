@@ -173,14 +173,13 @@ export const GIFT_WARNINGS = {
     "if this account has made a gift with release 0.11 or earlier or with other software, its code and this view key together reveal the spend key; in that case, move the funds to a new account before you share the view key",
 } as const;
 
-/** Works like `formatViewKeys`, with the given warning or none. */
+/** Works like `formatViewKeys`, with the given warning. */
 export function formatViewKeysFile(
   { viewPrivate, spendPublic, address, firstBlock }: ViewKeys,
-  warning: string | undefined,
+  warning: string,
 ): string {
   const keys = mapOf(signerKeys.write({ viewPrivate, spendPublic, address, firstBlock }));
-  const file = new Map([...keys, ["account_index", 0]]);
-  return formatJson(warning === undefined ? file : new Map([["warning", warning], ...file]));
+  return formatJson(new Map([["warning", warning], ...keys, ["account_index", 0]]));
 }
 
 /**

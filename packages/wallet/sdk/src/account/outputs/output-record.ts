@@ -1,3 +1,4 @@
+import { CHANGE_SUBADDRESS, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { CurveError, Scalar } from "@mobilecoin-ts/curve";
 import { type TxOut, txOutCodec, type UnmaskedAmount } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message, WireError } from "@mobilecoin-ts/wire";
@@ -62,12 +63,35 @@ export function foundOf({ value, tokenId, blinding, ...found }: OutputRecord): F
   return { ...found, amount };
 }
 
-export function ownedRecordOf(output: WalletTxOut): OwnedRecord {
+/** A bit of a key's last byte that is clear in every valid key. */
+const GIFT_BIT = 0x80;
+
+function toggleGiftBit(txOut: TxOut): TxOut {
+  const toggle = (key: Uint8Array) => key.map((byte, i) => (i === 31 ? byte ^ GIFT_BIT : byte));
+  return { ...txOut, publicKey: toggle(txOut.publicKey), targetKey: toggle(txOut.targetKey) };
+}
+
+/**
+ * Returns an output's record. A gift with a hashed key is recorded as change with marked keys, so that an earlier
+ * release neither lists it as a gift nor finds it when `gifts.create` is retried.
+ */
+export function ownedRecordOf(owned: WalletTxOut): OwnedRecord {
+  const output = owned.hasHashedKey
+    ? { ...owned, txOut: toggleGiftBit(owned.txOut), subaddressIndex: CHANGE_SUBADDRESS }
+    : owned;
   const { subaddressIndex, keyImage, memoPayload, spentIn, spentAt } = output;
   return { output: recordOf(output), subaddressIndex, keyImage, memoPayload, spentIn, spentAt };
 }
 
 export function ownedOf({ output, ...own }: OwnedRecord): WalletTxOut {
+  const { txOut } = output;
+  if (own.subaddressIndex === CHANGE_SUBADDRESS && (txOut.targetKey[31]! & GIFT_BIT) !== 0) {
+    const gift = { ...output, txOut: toggleGiftBit(txOut) };
+    return {
+      ...ownedOf({ ...own, output: gift, subaddressIndex: GIFT_CODE_SUBADDRESS }),
+      hasHashedKey: true,
+    };
+  }
   return { ...foundOf(output), ...own, memo: readMemo(own.memoPayload, own.subaddressIndex) };
 }
 

@@ -38,6 +38,8 @@ export interface WalletTxOut {
   readonly spentIn: bigint | undefined;
   /** The timestamp of the spending block in Unix seconds, if known. */
   readonly spentAt?: bigint | undefined;
+  /** @internal Set for a gift whose one-time key is a hash of the spend key. It determines the stored form. */
+  readonly hasHashedKey?: true;
 }
 
 /**

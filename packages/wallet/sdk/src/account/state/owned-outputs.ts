@@ -11,6 +11,7 @@ import {
 } from "../archive/account-blocks.ts";
 import type { Entries, HistoryKey } from "../archive/history-chunk.ts";
 import { entriesOf, SpentHistory, type StoredHistory } from "../archive/spent-history.ts";
+import { findUnclaimedForm } from "../outputs/hashed-gift.ts";
 import { isLockOutput, type Lock, readLockTerms } from "../outputs/lock-output.ts";
 import type { FoundTxOut, UnclaimedTxOut, UnverifiedTxOut, WalletTxOut } from "../outputs/wallet-tx-out.ts";
 import { IndexRanges } from "../subaddresses/index-ranges.ts";
@@ -476,7 +477,9 @@ export abstract class OwnedOutputs {
   }
 
   /** Adds an owned output, or replaces an unspent output with its spent form. */
-  protected put(output: WalletTxOut): void {
+  protected put(owned: WalletTxOut): void {
+    const needsFlag = !owned.hasHashedKey && findUnclaimedForm(this.#view, owned, owned.subaddressIndex);
+    const output: WalletTxOut = needsFlag ? { ...owned, hasHashedKey: true } : owned;
     const keyImage = bytesToHex(output.keyImage);
     const publicKey = bytesToHex(output.txOut.publicKey);
     this.#unclaimed.delete(publicKey);

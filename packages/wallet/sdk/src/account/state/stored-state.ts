@@ -1,10 +1,11 @@
 import { shortAddressHash, type ViewAccountKey } from "@mobilecoin-ts/account";
-import { concat, equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex, concat, equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { type FieldsOf, f, message } from "@mobilecoin-ts/wire";
 import { type ContentPiece, PiecedList } from "../../store/content-pieces.ts";
 import { type ChunkSummary, chunkCodec, type HistoryChunk, summaryCodec } from "../archive/history-chunk.ts";
 import { NO_HISTORY } from "../archive/spent-history.ts";
+import { findUnclaimedForm } from "../outputs/hashed-gift.ts";
 import type { Lock } from "../outputs/lock-output.ts";
 import {
   decoding,
@@ -129,6 +130,8 @@ interface Head
 
 interface Lists {
   readonly owned: readonly OwnedRecord[];
+  /** The unspent gifts with hashed keys. Each is also in `unclaimed`, which an earlier release preserves. */
+  readonly gifts: readonly OwnedRecord[];
   readonly unclaimed: readonly {
     readonly output: OutputRecord;
     readonly sharedSecret: Uint8Array;
@@ -185,6 +188,7 @@ const listFields: FieldsOf<Lists> = {
   ),
   chunks: f.repeated(18, chunkCodec),
   recovery: f.repeatedBytes(19),
+  gifts: f.repeated(44, ownedCodec),
 };
 
 const headCodec = message<Head>("StoredState", headFields);
@@ -250,30 +254,47 @@ function encodeLists(lists: Partial<Lists>): Uint8Array {
   return listsCodec.encode({ ...listsCodec.defaultValue(), ...lists });
 }
 
+function encodeUnclaimed(outputs: readonly UnclaimedTxOut[]): Uint8Array {
+  return encodeLists({ unclaimed: outputs.map((found) => ({ ...found, output: recordOf(found) })) });
+}
+
+function encodeUnspent(view: ViewAccountKey, outputs: StoredState["outputs"]): Uint8Array {
+  const owned = outputs.filter(({ hasHashedKey }) => !hasHashedKey);
+  const gifts = outputs.filter(({ hasHashedKey }) => hasHashedKey);
+  return concat(
+    encodeLists({ owned: owned.map(ownedRecordOf), gifts: gifts.map(ownedRecordOf) }),
+    encodeUnclaimed(gifts.flatMap((gift) => findUnclaimedForm(view, gift, gift.subaddressIndex) ?? [])),
+  );
+}
+
+/** Encodes unverified outputs. A gift with a hashed key is stored as unclaimed, and is claimed again on opening. */
+function encodeUnverified(view: ViewAccountKey, outputs: readonly SubaddressTxOut[]): Uint8Array {
+  const gifts: UnclaimedTxOut[] = [];
+  const unverified: Lists["unverified"][number][] = [];
+  for (const { found, subaddressIndex } of outputs) {
+    const gift = findUnclaimedForm(view, found, subaddressIndex);
+    if (gift === undefined) unverified.push({ ...found, output: recordOf(found), subaddressIndex });
+    else gifts.push(gift);
+  }
+  return concat(encodeLists({ unverified }), encodeUnclaimed(gifts));
+}
+
 /** Encodes a state in pieces whose concatenation is a single protobuf message. */
 export class StateEncoder {
   readonly #addressHash: Uint8Array;
-  readonly #outputs = new PiecedList((outputs: StoredState["outputs"]) =>
-    encodeLists({ owned: outputs.map(ownedRecordOf) }),
-  );
-  readonly #unclaimed = new PiecedList((outputs: readonly UnclaimedTxOut[]) =>
-    encodeLists({ unclaimed: outputs.map((found) => ({ ...found, output: recordOf(found) })) }),
-  );
+  readonly #view: ViewAccountKey;
+  readonly #outputs = new PiecedList((outputs: StoredState["outputs"]) => encodeUnspent(this.#view, outputs));
+  readonly #unclaimed = new PiecedList(encodeUnclaimed);
   readonly #keyImages = new PiecedList((keyImages: readonly LoggedBlock[]) => encodeLists({ keyImages }));
   readonly #unverified = new PiecedList((outputs: readonly SubaddressTxOut[]) =>
-    encodeLists({
-      unverified: outputs.map(({ found, subaddressIndex }) => ({
-        ...found,
-        output: recordOf(found),
-        subaddressIndex,
-      })),
-    }),
+    encodeUnverified(this.#view, outputs),
   );
   readonly #recovery = new WeakMap<ContentPiece, ContentPiece>();
 
   /** @param loaded The state loaded from the store. Its unspent outputs stay in the pieces they were stored in. */
   constructor(account: ViewAccountKey, loaded = EMPTY_STATE) {
     this.#addressHash = addressHashOf(account);
+    this.#view = account;
     this.#outputs.piecesOf(loaded.outputs);
   }
 
@@ -324,16 +345,20 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
     if (!isFog && (version < FIRST_LEDGER_VERSION || version > PAGED_LEDGER_VERSION)) {
       throw unusableState(`its format version ${version} is not supported`);
     }
-    const { owned, chunks, archived, spent, locks, ...stored } = envelopeCodec.decode(bytes);
+    const { owned, gifts, chunks, archived, spent, locks, ...stored } = envelopeCodec.decode(bytes);
     if (!equalBytes(stored.addressHash, addressHashOf(account))) {
       throw unusableState("it belongs to another account");
     }
+    const hashedGifts = gifts.map(ownedOf);
+    const giftKeys = new Set(hashedGifts.map(({ txOut }) => bytesToHex(txOut.publicKey)));
     return {
       ...stored,
       subaddresses: stored.subaddresses.map(exclusive),
-      outputs: owned.map(ownedOf),
+      outputs: [...owned.map(ownedOf), ...hashedGifts],
       history: { chunks, archived, spent: spent.map(ownedOf), locks },
-      unclaimed: stored.unclaimed.map(({ output, ...own }) => ({ ...foundOf(output), ...own })),
+      unclaimed: stored.unclaimed
+        .filter(({ output }) => !giftKeys.has(bytesToHex(output.txOut.publicKey)))
+        .map(({ output, ...own }) => ({ ...foundOf(output), ...own })),
       unverified: stored.unverified.map(({ output, subaddressIndex, sharedSecret }) => ({
         found: { ...foundOf(output), sharedSecret },
         subaddressIndex,

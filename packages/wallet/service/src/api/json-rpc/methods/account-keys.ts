@@ -130,6 +130,17 @@ function key<T>(wanted: string, decode: (bytes: Uint8Array) => T): Parameter<T> 
 const GIFT_WARNING_DESCRIPTION =
   "Explains which gift codes reveal the spend key to a holder of the view key.";
 
+export const secretsWarning = described(
+  omitIfUndefined(text),
+  `${GIFT_WARNING_DESCRIPTION} Present only for a view-only account.`,
+);
+
+/** Returns the result of `export_account_secrets` in both API versions. */
+export function exportSecrets(account: ServiceAccount) {
+  const isViewOnly = account.secrets().accountKey === undefined;
+  return { accountSecrets: account, warning: isViewOnly ? GIFT_WARNINGS.possible : undefined };
+}
+
 const importRequest = model(
   "ImportRequest",
   {
@@ -274,15 +285,8 @@ export const accountKeyMethods = [
     params: { accountId: take.code.describe(about.accountId) },
     result: {
       accountSecrets: described(accountSecretsModel, about.accountSecrets),
-      warning: described(
-        omitIfUndefined(text),
-        `${GIFT_WARNING_DESCRIPTION} Present only for a view-only account.`,
-      ),
+      warning: secretsWarning,
     },
-    run({ engine }, { accountId }) {
-      const account = engine.account(accountId);
-      const isViewOnly = account.secrets().accountKey === undefined;
-      return { accountSecrets: account, warning: isViewOnly ? GIFT_WARNINGS.possible : undefined };
-    },
+    run: ({ engine }, { accountId }) => exportSecrets(engine.account(accountId)),
   }),
 ];

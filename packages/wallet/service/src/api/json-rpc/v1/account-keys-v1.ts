@@ -2,7 +2,7 @@ import type { AccountOptions } from "../../../model/engine.ts";
 import * as about from "../../shared/values/descriptions.ts";
 import { constant, described, hex, model, omitIfUndefined, text } from "../../shared/values/results.ts";
 import { method } from "../method.ts";
-import { accountOptions, EXPORTED_NAMES } from "../methods/account-keys.ts";
+import { accountOptions, EXPORTED_NAMES, exportSecrets, secretsWarning } from "../methods/account-keys.ts";
 import {
   describeKey,
   describeSecrets,
@@ -90,7 +90,7 @@ export const accountKeyMethodsV1 = [
   method("export_account_secrets", "export", {
     summary: "Returns an account's recovery phrase and private keys, which give full control of its funds.",
     params: { accountId: take.code.describe(about.accountId) },
-    result: { accountSecrets: described(accountSecretsModel, about.accountSecrets) },
-    run: ({ engine }, { accountId }) => ({ accountSecrets: engine.account(accountId) }),
+    result: { accountSecrets: described(accountSecretsModel, about.accountSecrets), warning: secretsWarning },
+    run: ({ engine }, { accountId }) => exportSecrets(engine.account(accountId)),
   }),
 ];

@@ -1,5 +1,6 @@
 import { generateKeyPairSync } from "node:crypto";
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
+import { GIFT_WARNINGS } from "@mobilecoin-ts/sdk/internal";
 import { expect, test, vi } from "vitest";
 import type { Answer } from "../../../testing/api-client.ts";
 import { FEE, MOB } from "../../../testing/test-engine.ts";
@@ -20,6 +21,17 @@ test("all 45 methods of full-service and its three aliases are served", () => {
     get_all_addresses_for_account get_all_transaction_logs_for_account get_all_txos_for_account`.split(/\s+/);
   expect(names).toHaveLength(48);
   expect(METHODS_V1.map(({ name }) => name).sort()).toEqual(names.sort());
+});
+
+test("only a view-only account's secrets have the warning about gift codes", async () => {
+  await using wallet = await openV1Wallet();
+  const exportSecrets = (account_id: string) => wallet.client.call("export_account_secrets", { account_id });
+  const viewOnly = await wallet.engine.importAccount(
+    { viewAccountKey: AccountKey.random().viewAccountKey() },
+    {},
+  );
+  expect((await exportSecrets(viewOnly.id)).warning).toBe(GIFT_WARNINGS.possible);
+  expect(await exportSecrets((await wallet.account()).account_id)).not.toHaveProperty("warning");
 });
 
 test("accounts are created, renamed, exported, removed and imported", async () => {
