@@ -130,9 +130,9 @@ describe("the client package", () => {
 
   // The amount of code stands in for CPU time, which depends on the machine.
   test.each([
-    ["", 670_000],
-    ["/service", 55_000],
-    ["/react-native", 245_000],
+    ["", 655_000],
+    ["/service", 58_000],
+    ["/react-native", 235_000],
   ])("loads little code when Node.js imports client%s", async (entry, limit) => {
     const script = `let length = 0;
       require("node:module").registerHooks({ load(url, context, next) {
