@@ -101,6 +101,8 @@ export const AMOUNT: ArgumentType = {
   results: AMOUNT_RESULTS,
 };
 
+const SAFEGUARDS = ["idempotencyKey", "maxFee"];
+
 /**
  * Checks a value, and returns it with each object form replaced by a copy that has only its declared fields. A field that
  * is null counts as omitted.
@@ -128,7 +130,13 @@ export function readArgument(
     .filter(({ always }) => always.every((name) => name in value))
     .flatMap(({ always, others }) => [...always, ...others]);
   const problem = findFieldProblem(value, `\`${path}\``, Object.keys(fields), [...internal, ...reported]);
-  if (problem !== undefined) throw reject(problem);
+  if (problem !== undefined) {
+    // Deleting one of these fields would silence the error, and lose its protection.
+    const misplaced = path.startsWith("payee")
+      ? SAFEGUARDS.find((name) => readField(value, name) !== undefined)
+      : undefined;
+    throw reject(misplaced === undefined ? problem : `${problem}, and move \`${misplaced}\` to the options`);
+  }
 
   const copy: Record<string, unknown> = {};
   for (const name of [...Object.keys(fields), ...internal]) {

@@ -34,7 +34,7 @@ const REJECTED: readonly (readonly [CallName, readonly unknown[], string])[] = [
   [
     "pay",
     [{ ...order, maxFee: 0.001 }],
-    "pay(payee, options): unknown field `maxFee` in `payee`; pass only { to, amount, tokenId, paymentRequestId }",
+    "pay(payee, options): unknown field `maxFee` in `payee`; pass only { to, amount, tokenId, paymentRequestId }, and move `maxFee` to the options",
   ],
   ["pay", [[order, { ...order, label: null }]], "`label` in `payee[1]`"],
   ["pay", [new LimitedRow()], "`maxFee` in `payee`"],
