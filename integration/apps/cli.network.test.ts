@@ -201,7 +201,10 @@ describe("mobilecoin", () => {
       "--output",
       info,
     ]);
-    expect(result).toMatchObject({ status: 0, err: "" });
+    expect(result).toMatchObject({
+      status: 0,
+      err: expect.stringMatching(/^warning: if this account has made a gift .*\n$/),
+    });
     expect(existsSync(info)).toBe(true);
   });
 

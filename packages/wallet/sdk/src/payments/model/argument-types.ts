@@ -132,10 +132,11 @@ export function readArgument(
   const problem = findFieldProblem(value, `\`${path}\``, Object.keys(fields), [...internal, ...reported]);
   if (problem !== undefined) {
     // Deleting one of these fields would silence the error, and lose its protection.
-    const misplaced = path.startsWith("payee")
-      ? SAFEGUARDS.find((name) => readField(value, name) !== undefined)
-      : undefined;
-    throw reject(misplaced === undefined ? problem : `${problem}, and move \`${misplaced}\` to the options`);
+    const misplaced = SAFEGUARDS.filter(
+      (name) => path.startsWith("payee") && readField(value, name) !== undefined,
+    );
+    const advice = `, and move \`${misplaced.join("` and `")}\` to the options`;
+    throw reject(misplaced.length === 0 ? problem : problem + advice);
   }
 
   const copy: Record<string, unknown> = {};

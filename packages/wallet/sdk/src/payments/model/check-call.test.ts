@@ -36,6 +36,7 @@ const REJECTED: readonly (readonly [CallName, readonly unknown[], string])[] = [
     [{ ...order, maxFee: 0.001 }],
     "pay(payee, options): unknown field `maxFee` in `payee`; pass only { to, amount, tokenId, paymentRequestId }, and move `maxFee` to the options",
   ],
+  ["pay", [{ ...order, ...key, maxFee: 1n }], "move `idempotencyKey` and `maxFee` to the options"],
   ["pay", [[order, { ...order, label: null }]], "`label` in `payee[1]`"],
   ["pay", [new LimitedRow()], "`maxFee` in `payee`"],
   ["pay", [order, { traceId: 1 }], "`traceId` in `options`; pass only { idempotencyKey, maxFee,"],
