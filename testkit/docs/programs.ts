@@ -133,7 +133,9 @@ export async function runPrograms(programs: readonly Program[], url: string): Pr
       console.log = (...values) => outcome.printed.push(format(...values));
       await import(url).catch((error) => { outcome.failure = error?.stack ?? String(error); });
     }
-    writeFileSync("outcomes.json", JSON.stringify(outcomes));`;
+    writeFileSync("outcomes.json", JSON.stringify(outcomes));
+    // A program that has failed may have left its wallet open.
+    if (outcomes.some(({ failure }) => failure !== undefined)) process.exit();`;
   await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", runner], { cwd: cwd.path });
   const outcomes = outcomesSchema.parse(JSON.parse(readFileSync(join(cwd.path, "outcomes.json"), "utf8")));
 
