@@ -5,7 +5,8 @@ import {
   DEFAULT_SUBADDRESS,
   GIFT_CODE_SUBADDRESS,
 } from "@mobilecoin-ts/account";
-import { Point } from "@mobilecoin-ts/curve";
+import { concat, sha512, utf8 } from "@mobilecoin-ts/crypto";
+import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { newestLedgerFolder } from "@mobilecoin-ts/devnet/access";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import {
@@ -49,10 +50,18 @@ function* coinsOf(ledger: LedgerStore, account: AccountName, key: AccountKey): G
     for (const { publicKey, targetKey, maskedAmount } of ledger.blockContents(block).outputs) {
       const secret = recoverSharedSecret(key.viewPrivateKey, Point.decode(publicKey));
       const spendKey = recoverSubaddressSpendKey(secret, Point.decode(targetKey)).encode();
-      const index = subaddresses.find((known) => Buffer.compare(known.spendKey, spendKey) === 0)?.index;
+      const giftKey = Scalar.fromBytesWide(
+        sha512(concat(utf8("mobilecoin-ts gift key"), key.spendPrivateKey.toBytes(), publicKey)),
+      );
+      const hasGiftKey = Buffer.compare(Point.multiplyBase(giftKey).encode(), targetKey) === 0;
+      const index = hasGiftKey
+        ? GIFT_CODE_SUBADDRESS
+        : subaddresses.find((known) => Buffer.compare(known.spendKey, spendKey) === 0)?.index;
       if (index === undefined || maskedAmount === undefined) continue;
       const { value, tokenId } = recoverAmount(maskedAmount, secret);
-      const keyImage = keyImageOf(recoverOnetimePrivateKey(secret, key.subaddressSpendPrivateKey(index)));
+      const keyImage = keyImageOf(
+        hasGiftKey ? giftKey : recoverOnetimePrivateKey(secret, key.subaddressSpendPrivateKey(index)),
+      );
       const spentIn = ledger.keyImageBlockIndex(keyImage);
       yield {
         account,
