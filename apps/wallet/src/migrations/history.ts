@@ -33,7 +33,7 @@ export function joinTakenOffers(block: Block, offers: readonly OwnOffer[]): Bloc
 
 /**
  * Returns whether a spend of unknown origin may be the user's own offer. Releases 0.2 and 0.3 deleted taken offers from
- * the SDK's store, so the SDK cannot tell them from another device's spends.
+ * the SDK's store, so the SDK cannot distinguish them from another device's spends.
  */
 export function mayBeTakenOffer(
   { id, amount }: LedgerEntry,

@@ -263,7 +263,7 @@ export function takeSnapshot(
   consensusHeight = 0n,
 ): Snapshot {
   const { blockCount, coverage, revision, tokenIds } = source.outputs;
-  // A view-only wallet cannot tell whether a gift with a hashed key has been claimed, so it counts no gift as its funds.
+  // A view-only wallet cannot detect the claim of a gift with a hashed key, so it excludes all gifts from its funds.
   const selectFunds = <Output extends UnverifiedTxOut>(outputs: readonly Output[]) =>
     account instanceof AccountKey || !outputs.some(isGift)
       ? outputs

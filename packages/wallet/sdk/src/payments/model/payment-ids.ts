@@ -7,7 +7,7 @@ import type { RandomBytes } from "@mobilecoin-ts/curve";
 import type { PaymentPurpose } from "./terms.ts";
 
 /**
- * Returns the idempotency key of a call that has none. Its prefix tells any process that the caller did not supply the
+ * Returns the idempotency key of a call that has none. Any process can infer from its prefix that the caller did not supply the
  * key. If such a caller retries, the retry creates a new payment.
  */
 export function generateKey(random: RandomBytes): string {
