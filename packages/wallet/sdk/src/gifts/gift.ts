@@ -11,6 +11,7 @@ import { recoverOwnKey } from "@mobilecoin-ts/transaction/internal";
 import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import type { PaymentContext } from "../payments/context.ts";
+import { isOwnGift } from "../payments/evidence/gift-evidence.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
 
@@ -52,24 +53,30 @@ export class Gift implements Amount {
 }
 
 /** Returns the account's gifts as of the last sync. */
-export async function listSyncedGifts({ account, source }: PaymentContext): Promise<readonly Gift[]> {
+export async function listSyncedGifts(context: PaymentContext): Promise<readonly Gift[]> {
   const gifts: Gift[] = [];
-  for (const output of await source.outputs.filter(isGift))
-    gifts.push(await readGift(account, source.outputs, output));
+  for (const output of await context.source.outputs.filter(isGift)) {
+    const gift = await readGift(context, output);
+    if (gift !== undefined) gifts.push(gift);
+  }
   return gifts;
 }
 
-/** Returns the gift whose output has this public key, if the wallet has synced it. */
+/** Returns the account's gift whose output has this public key, if the wallet has synced it. */
 export async function findSyncedGift(
-  { account, source }: PaymentContext,
+  context: PaymentContext,
   publicKey: Uint8Array,
 ): Promise<Gift | undefined> {
-  const output = (await source.outputs.load([publicKey])).findByPublicKey(publicKey);
-  return output && readGift(account, source.outputs, output);
+  const output = (await context.source.outputs.load([publicKey])).findByPublicKey(publicKey);
+  return output && readGift(context, output);
 }
 
-/** Returns the gift that an output funds. Throws the store's errors. */
-async function readGift(account: AccountKeys, outputs: OwnedOutputs, output: WalletTxOut): Promise<Gift> {
+/** Returns an output as a gift, or undefined if the account is not known to have funded it. Throws the store's errors. */
+async function readGift(
+  { account, source: { outputs }, pipeline }: PaymentContext,
+  output: WalletTxOut,
+): Promise<Gift | undefined> {
+  if (!(await isOwnGift(outputs, output, pipeline.journal))) return undefined;
   return new Gift(account, output, await readNote(outputs, output), await readGiftState(outputs, output));
 }
 

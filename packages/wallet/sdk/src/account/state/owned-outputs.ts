@@ -293,6 +293,11 @@ export abstract class OwnedOutputs {
     return [...this.#unclaimed.values()].filter(({ amount }) => amount.value > 0n);
   }
 
+  /** @internal Returns a block's outputs of any value that belong to subaddresses that the wallet does not know. */
+  listUnclaimedIn(block: BlockIndex): UnclaimedTxOut[] {
+    return [...this.#unclaimed.values()].filter(({ blockIndex }) => blockIndex === block);
+  }
+
   /**
    * @internal Works like `listUnclaimed`, but omits gifts. Without the spend key, a gift stays unclaimed, and only the memo
    * of its transaction's change identifies it.
@@ -353,15 +358,10 @@ export abstract class OwnedOutputs {
    * have spent nothing. Any earlier output whose key image is unknown counts as a possible spend.
    */
   maySpendIn(blockIndex: BlockIndex): boolean {
-    if (this.hasSpendIn(blockIndex)) return true;
+    if (this.history.hasSpendIn(blockIndex)) return true;
     if (this.#untracked.size === 0) return false;
     this.#firstUntracked ??= [...this.#untracked.values()].reduce(earlier);
     return this.#firstUntracked < blockIndex;
-  }
-
-  /** @internal Returns whether the account is known to have spent an output in this block. */
-  hasSpendIn(blockIndex: BlockIndex): boolean {
-    return this.history.hasSpendIn(blockIndex);
   }
 
   /** @internal Returns whether the unfinished spend checks may change the result of `maySpendIn`. */

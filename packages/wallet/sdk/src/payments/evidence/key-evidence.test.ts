@@ -1,5 +1,5 @@
 /** The conclusions of docs/internals/adr/0009 about the output that has a lock's public key. */
-import { formatMemo, type TxOut } from "@mobilecoin-ts/transaction";
+import { formatMemo, giftCodeShortHash, type TxOut } from "@mobilecoin-ts/transaction";
 import { deriveGiftTargetKey } from "@mobilecoin-ts/transaction/internal";
 import { expect, test, vi } from "vitest";
 import { WalletState } from "../../account/state/wallet-state.ts";
@@ -37,7 +37,14 @@ const changeTo = withTerms({ changeSubaddress: 5n });
 const gift = withTerms({ purpose: "fundGift", recipients: [] });
 const claim = { ...withTerms({ purpose: "claimGift", recipients: [] }), keyImage: GIFT_KEY_IMAGE };
 const keys = new PaymentKeys(payer, order);
-const giftMemo = formatMemo({ kind: "giftCodeFunding", giftCodeHash: new Uint8Array(4), fee: FEE, note: "" });
+const createFundingMemo = ([txOut]: readonly TxOut[]) =>
+  formatMemo({
+    kind: "giftCodeFunding",
+    giftCodeHash: giftCodeShortHash(txOut!.publicKey),
+    fee: FEE,
+    note: "",
+  });
+const giftMemo = createFundingMemo([unrelated]);
 const burnMemo = formatMemo({ kind: "burnRedemption", data: new Uint8Array(64) });
 
 const change = (memo?: Uint8Array, value = 1n, address = changeAddress) =>
@@ -107,14 +114,16 @@ test.each<[string, () => TxOut[], Scenario, string]>([
   ["copy after a genuine lock", () => [lock(other), lock(order, 1)], {}, "reused, generation 0"],
   ["payment after a contested lock", () => [lockWithoutMac(other), lock(order, 1), ...legs()], { firstBlock: 1n }, "payee 10"],
 
-  ["gift whose change is the lock", () => [change(giftMemo), ...legacyLegs(gift)], { payment: gift, spends: "own" }, "gift 10"],
-  ["gift with a destination memo", () => [change(createDestinationMemo(0n)), ...legacyLegs(gift)], { payment: gift, spends: "own" }, "gift 10"],
+  ["gift whose change is the lock", () => [change(createFundingMemo(legacyLegs(gift)), 88n), ...legacyLegs(gift)], { payment: gift, spends: "own" }, "gift 10"],
+  ["unhashed gift that the spend does not explain", () => [change(createFundingMemo(legacyLegs(gift)), 89n), ...legacyLegs(gift)], { payment: gift, spends: "own" }, "contested, generation 0"],
+  ["unhashed gift without a funding memo", () => [change(createDestinationMemo(0n), 88n), ...legacyLegs(gift)], { payment: gift, spends: "own" }, "contested, generation 0"],
+  ["hashed gift with a destination memo", () => [change(createDestinationMemo(0n)), ...legacyLegs(gift).map(hashKey)], { payment: gift }, "gift 10"],
   ["gift with a hashed key", () => [change(giftMemo), ...legacyLegs(gift).map(hashKey)], { payment: gift }, "gift 10"],
   ["gift with another target key", () => [change(giftMemo), { ...legacyLegs(gift)[0]!, targetKey: unrelated.targetKey }], { payment: gift }, "generation 1"],
   ["payee with a hashed key", () => [lock(), ...legs().map(hashKey)], {}, "generation 1"],
   ["unhashed gift without a spend", () => [change(giftMemo), ...legacyLegs(gift)], { payment: gift }, "generation 1"],
   ["unhashed gift with a MAC, without a spend", () => [lock(gift), ...legs(gift)], { payment: gift }, "generation 1"],
-  ["unhashed gift with a MAC, after unscanned blocks", () => [lock(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "gift 10"],
+  ["unhashed gift with a MAC, after unscanned blocks", () => [lock(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
   ["unhashed gift without a MAC, after unscanned blocks", () => [lockWithoutMac(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
   ["unhashed gift without a stamp, after unscanned blocks", () => [change(giftMemo), ...legacyLegs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
   ["key that funded a gift", () => [change(giftMemo)], { spends: "own" }, "reused, generation 0"],

@@ -28,6 +28,7 @@ import {
 import { PaymentKeys, type Stamp } from "../model/lock.ts";
 import { amountOf, keyedLeg, openOutput, otherOutput, type RecordedOutput } from "../model/outputs.ts";
 import { cancellationTermsOf, dependsOnKey, type Leg, legsOf, type NamedTerms } from "../model/terms.ts";
+import { isOwnGift } from "./gift-evidence.ts";
 import type { BlockContents, LedgerView } from "./ledger-reader.ts";
 
 /**
@@ -317,16 +318,16 @@ export class KeyEvidence {
    * such an output, and would learn the spend key from its code. Returns undefined if the legs are evidence of payment.
    */
   async #examineUnhashedGift(
-    { contents, blockIndex, stamp, isScanned }: Occupant,
+    { contents, blockIndex, isScanned }: Occupant,
     legs: readonly RecordedOutput[],
   ): Promise<"forged" | "contested" | undefined> {
     const gift = legs.find(({ role }) => role === "gift");
     const txOut = gift && (await contents(gift.publicKey));
     if (txOut === undefined || this.#hasGiftKey(txOut)) return undefined;
-    const owned = await this.#ledger.owned.load([blockIndex]);
-    if (owned.hasSpendIn(blockIndex)) return undefined;
+    const owned = await this.#ledger.owned.load([blockIndex, txOut.publicKey]);
     if (isScanned && !owned.maySpendIn(blockIndex)) return "forged";
-    return !isScanned && stamp?.isAuthentic ? undefined : "contested";
+    const output = owned.findByPublicKey(txOut.publicKey);
+    return output !== undefined && (await isOwnGift(owned, output)) ? undefined : "contested";
   }
 
   #hasGiftKey(txOut: TxOut): boolean {

@@ -35,10 +35,11 @@ export interface OwnedView
     | "find"
     | "findByPublicKey"
     | "blockOf"
-    | "hasSpendIn"
     | "maySpendIn"
     | "awaitsSpendIn"
     | "changeSpendKeys"
+    | "readBlock"
+    | "listUnclaimedIn"
   > {
   load(keys: readonly HistoryKey[]): Promise<OwnedView>;
 }

@@ -1,3 +1,4 @@
+import { GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { sciKeyImage } from "@mobilecoin-ts/transaction";
@@ -13,7 +14,7 @@ import type {
   PrefetchOptions,
 } from "../../network/ledger-access.ts";
 import { FIRST_FILTERED_TOKEN_ID } from "../../scan/check-outputs.ts";
-import type { AccountKeys } from "../../signing/account-keys.ts";
+import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
 import type { LedgerReader } from "../evidence/ledger-reader.ts";
 import { type Attempt, spentKeyImages } from "../journal/attempt.ts";
 import { liveAttempts, type PaymentRecord } from "../journal/state.ts";
@@ -264,6 +265,7 @@ export class Planner {
     const { tombstoneDistance = this.#options.tombstoneDistance } = options;
     const { terms, taken } = intent;
     const { tokenId, purpose } = terms;
+    rejectGiftSubaddress(this.#options.account, intent);
     const fixed = (options.fixed ?? []).filter((input) => !isOffered(input, intent));
     await this.#options.ledger.owned.load(intent.inputKeys ?? []);
     const named = intent.inputs?.();
@@ -375,6 +377,18 @@ export function requireAcceptableFee(fee: bigint, { maxFee }: Pick<Intent, "maxF
   if (maxFee === undefined || fee <= maxFee) return;
   const message = `the fee is ${fee}, but maxFee is ${maxFee}; increase maxFee to send the payment`;
   throw new SdkError("FeeTooHigh", message, { data: { fee, maxFee } });
+}
+
+/** Rejects a payment to the account's gift code subaddress, where the wallet would neither spend nor list the funds. */
+function rejectGiftSubaddress(account: AccountKeys, { terms, cancels }: Intent): void {
+  // A cancellation inherits the change subaddress of a stored payment, and must stay possible.
+  if (cancels !== undefined) return;
+  const giftKey = viewKeyOf(account).subaddressSpendPublicKey(GIFT_CODE_SUBADDRESS).encode();
+  const isPayee = terms.recipients.some(({ spendPublicKey }) => equalBytes(spendPublicKey, giftKey));
+  if (!isPayee && terms.changeSubaddress !== GIFT_CODE_SUBADDRESS) return;
+  const message =
+    "the account's gift code subaddress is reserved for gifts; use another subaddress, or call gifts.create";
+  throw new SdkError("InvalidPayment", message);
 }
 
 function requireClaimable({ amount, tokenId }: Need["terms"], network: NetworkState): void {
