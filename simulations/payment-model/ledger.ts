@@ -84,8 +84,12 @@ export class SyncedLedger implements LedgerView, OwnedView {
     return this.#found.some(({ index, keyImages }) => index === blockIndex && keyImages.length > 0);
   }
 
-  hasSpendIn(blockIndex: BlockIndex): boolean {
-    return this.maySpendIn(blockIndex);
+  /** Returns undefined. Only a gift's evidence reads the account's blocks, and the model has no gifts. */
+  async readBlock(): Promise<undefined> {}
+
+  /** Returns no outputs, because the model's wallet tracks all of its subaddresses. */
+  listUnclaimedIn(): [] {
+    return [];
   }
 
   /** Returns false, because the model's wallet knows all of its key images. */
