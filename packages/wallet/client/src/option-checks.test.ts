@@ -6,6 +6,9 @@ import { openChat } from "./chat/open-chat.ts";
 import { useBalance } from "./react/use-balance.ts";
 import { useChat } from "./react/use-chat.ts";
 import { useHistory } from "./react/use-history.ts";
+import { usePayment } from "./react/use-payment.ts";
+import { useWallet } from "./react/use-wallet.ts";
+import { createServiceClient } from "./service/create-client.ts";
 import { requestTestFunds } from "./test-funds.ts";
 
 const call = async (target: (...args: never) => unknown, ...args: unknown[]) =>
@@ -21,6 +24,12 @@ test("openChat and requestTestFunds reject options that they would ignore", asyn
   await using wallet = await openWallet({ account: AccountKey.random(), network: new MemoryLedger() });
   const chat = { domain: "chat.example", user: "ann", send() {} };
   await expect(call(openChat, wallet, { ...chat, maxFee: 1n })).rejects.toThrow("unknown field `maxFee`");
+  await expect(call(openChat, wallet, chat, { maxFee: 1n })).rejects.toThrow("extra argument");
   const options = { tokenId: 1n, signal: AbortSignal.abort() };
   await expect(call(requestTestFunds, wallet.address, options)).rejects.toThrow("unknown field `tokenId`");
 });
+
+test.each([useBalance, useChat, useHistory, usePayment, useWallet, createServiceClient])(
+  "%o rejects an extra argument",
+  (target) => expect(call(target, undefined, {}, { tokenId: 1n })).rejects.toThrow("extra argument"),
+);

@@ -7,6 +7,7 @@ import {
   formatAmount,
   LOCAL_NETWORK,
   parseAmount,
+  rejectExtraArguments,
   SdkError,
 } from "@mobilecoin-ts/sdk/internal/values";
 
@@ -40,10 +41,13 @@ export interface TestFundsOptions {
  * await wallet.sync();
  * ```
  */
+export function requestTestFunds(to: PublicAddress | string, options?: TestFundsOptions): Promise<void>;
 export async function requestTestFunds(
   to: PublicAddress | string,
   options: TestFundsOptions = {},
+  ...extra: unknown[]
 ): Promise<void> {
+  rejectExtraArguments("requestTestFunds(to, options)", extra, "put all options in one object");
   const {
     amount = "100 MOB",
     url = LOCAL_NETWORK,

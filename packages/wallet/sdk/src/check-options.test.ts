@@ -13,10 +13,12 @@ import { parseAmount } from "./parse-amount.ts";
 import { readOutcome } from "./payments/model/outcome.ts";
 import { createIdempotencyKey } from "./payments/model/random-key.ts";
 import { secureKeyStore } from "./react-native/key-store.ts";
+import { openWallet as openOnPhone } from "./react-native/open-wallet.ts";
 import { indexedDbStore } from "./store/indexed-db-store.ts";
 import { memoryStore } from "./store/memory-store.ts";
 import { MemoryLedger } from "./testing/memory-ledger.ts";
 import { openWallet } from "./wallet/open-wallet.ts";
+import { openWallet as openInWorker } from "./worker/open-wallet.ts";
 
 const MOB = 10n ** 12n;
 const amount = { value: MOB, tokenId: 0n };
@@ -44,6 +46,15 @@ test.each<[AnyFunction, unknown[], RegExp]>([
   [secureKeyStore().save, ["phrase", "password"], /has no password/],
   [ledgerSigner, [{ index: 1 }], /unknown field `index`/],
   [nodeThreads, [{ count: 2 }], /`count` to be a number/],
+  [openWallet, [{}, { store: memoryStore() }], /openWallet\(options\) received an extra argument/],
+  [openInWorker, [{}, { store: "wallet" }], /extra argument/],
+  [openOnPhone, [{}, { store: "wallet" }], /extra argument/],
+  [localNetwork, [{ signal }, { url: "" }], /extra argument/],
+  [updatedNetwork, [testnet, "", [], {}, new Date()], /extra argument/],
+  [browserKeyStore, [{}, "password"], /extra argument/],
+  [secureKeyStore, [{}, true], /extra argument/],
+  [parseAmount, ["1", 1n, testnet], /extra argument/],
+  [formatAmount, [amount, testnet, "de"], /extra argument.*formatAmountParts/],
   [createIdempotencyKey, ["order-7"], /every key is random/],
   [formatAmount, [amount, "en-US"], /formatAmount: .* got a string/],
   [formatAmount, [amount, { decimals: 2 }], /unknown field `decimals`/],
@@ -96,4 +107,32 @@ test("a wallet's methods reject what they would ignore", async () => {
   const error = await call(payment.confirmed, [{ timeout: 1 }], payment).catch((reason: unknown) => reason);
   expect(String(error)).toContain("confirmed: unknown field `timeout`");
   expect(readOutcome(error).outcome).not.toBe("unpaid");
+});
+
+test("a key that was built from a missing value sends nothing, but is still found and cancelled", async () => {
+  const [account, network] = [AccountKey.random(), new MemoryLedger()];
+  network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(20).fill(1n));
+  network.fund(account.defaultSubaddress, [2n * MOB, 2n * MOB]);
+  await using wallet = await openWallet({ account, network });
+  const order = { to: AccountKey.random().defaultSubaddress, amount };
+
+  for (const idempotencyKey of ["undefined", "order-undefined", "order_undefined_2", "order-[object Object]"])
+    for (const send of [
+      () => wallet.pay(order, { idempotencyKey }),
+      () => wallet.prepare(order, { idempotencyKey }),
+      () => wallet.prepareUnsigned(order, { idempotencyKey }),
+      () => wallet.sweep(order.to, { idempotencyKey }),
+      () => wallet.gifts.create(amount, { idempotencyKey }),
+    ]) {
+      const error = await send().catch((reason: unknown) => reason);
+      expect(String(error)).toContain("other payments may share it");
+      expect(readOutcome(error)).toEqual({ outcome: "unknown", idempotencyKey: undefined });
+    }
+  expect(network.proposed).toEqual([]);
+
+  const idempotencyKey = "order-undefined";
+  await wallet.prepare(order, { idempotencyKey, acceptsAnyKey: true });
+  expect((await wallet.checkPayment(order, { idempotencyKey }))?.id).toBe(idempotencyKey);
+  await expect(wallet.cancel(idempotencyKey)).rejects.toThrow("discard it instead");
+  await wallet.prepare(order, { idempotencyKey: "undefinedness-object" });
 });

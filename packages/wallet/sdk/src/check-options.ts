@@ -4,24 +4,36 @@
  */
 import { describeNonRecord, isObject, readField, requireKnownFields } from "./known-fields.ts";
 
-type Check = readonly [expected: string, accepts: (value: unknown) => boolean];
+export interface ValueType {
+  /** The accepted forms in words, for an error message. */
+  readonly expected: string;
+  /** Returns whether a value is valid as a whole. */
+  readonly accepts?: (value: unknown) => boolean;
+}
 
-const CHECKS = {
-  bigint: ["a bigint, such as 7n", (value) => typeof value === "bigint"],
-  boolean: ["true or false", (value) => typeof value === "boolean"],
-  bytes: ["a Uint8Array", ArrayBuffer.isView],
-  date: ["a Date", (value) => typeof readField(value, "getTime") === "function"],
-  function: ["a function", (value) => typeof value === "function"],
-  list: ["a list", (value) => isObject(value) && Symbol.iterator in value],
-  map: ["a Map", (value) => typeof readField(value, "entries") === "function" && !Array.isArray(value)],
-  number: ["a number", (value) => typeof value === "number" && !Number.isNaN(value)],
-  object: ["an object", (value) => describeNonRecord(value) === undefined],
-  signal: ["an AbortSignal", (value) => typeof readField(value, "aborted") === "boolean"],
-  string: ["a string", (value) => typeof value === "string"],
-} satisfies Record<string, Check>;
+/** The basic types of every call's arguments, including those of spending calls. */
+export const TYPES = {
+  bigint: { expected: "a bigint, such as 7n", accepts: (value) => typeof value === "bigint" },
+  boolean: { expected: "true or false", accepts: (value) => typeof value === "boolean" },
+  bytes: { expected: "a Uint8Array", accepts: ArrayBuffer.isView },
+  date: { expected: "a Date", accepts: (value) => typeof readField(value, "getTime") === "function" },
+  function: { expected: "a function", accepts: (value) => typeof value === "function" },
+  list: { expected: "a list", accepts: (value) => isObject(value) && Symbol.iterator in value },
+  map: {
+    expected: "a Map",
+    accepts: (value) => typeof readField(value, "entries") === "function" && !Array.isArray(value),
+  },
+  number: { expected: "a number", accepts: (value) => typeof value === "number" && !Number.isNaN(value) },
+  object: { expected: "an object", accepts: (value) => describeNonRecord(value) === undefined },
+  signal: {
+    expected: "an AbortSignal",
+    accepts: (value) => typeof readField(value, "aborted") === "boolean",
+  },
+  string: { expected: "a string", accepts: (value) => typeof value === "string" },
+} satisfies Record<string, ValueType>;
 
 /** An option's type. The call itself checks a `custom` value. An `internal` option is neither checked nor listed in errors. */
-type OptionType = keyof typeof CHECKS | "custom" | "internal";
+type OptionType = keyof typeof TYPES | "custom" | "internal";
 
 /** The type of every option, so that the type checker keeps the accepted names equal to the declared ones. */
 export type OptionTypes<Options> = { readonly [Name in keyof Options]-?: OptionType };
@@ -58,8 +70,8 @@ export function checkOptions(
 }
 
 /** @throws TypeError if an argument or an option does not have the given type. */
-export function requireType(call: string, name: string, type: keyof typeof CHECKS, value: unknown): void {
-  const [expected, accepts] = CHECKS[type];
+export function requireType(call: string, name: string, type: keyof typeof TYPES, value: unknown): void {
+  const { expected, accepts } = TYPES[type];
   if (!accepts(value)) throw wrongType(call, name, expected, value);
 }
 

@@ -76,6 +76,12 @@ export function requireKnownFields(call: string, ...check: Parameters<typeof fin
   if (problem !== undefined) throw new TypeError(`${call}: ${problem}`);
 }
 
+/** Returns the first defined argument after a call's last parameter, unless `map` has added the arguments. */
+export function findExtraArgument(extra: readonly unknown[]): unknown {
+  const isMapped = typeof extra.at(-2) === "number" && Array.isArray(extra.at(-1));
+  return isMapped ? undefined : extra.find((argument) => argument !== undefined);
+}
+
 /**
  * Rejects the arguments that follow a call's last parameter, unless the call is the callback of `map` or `Array.from`.
  *
@@ -83,8 +89,7 @@ export function requireKnownFields(call: string, ...check: Parameters<typeof fin
  * @throws TypeError if one of the arguments is defined.
  */
 export function rejectExtraArguments(usage: string, extra: readonly unknown[], remedy = "remove it"): void {
-  const isMapped = typeof extra.at(-2) === "number" && Array.isArray(extra.at(-1));
   const isGenerated = extra.length === 2 && extra[0] === undefined && typeof extra[1] === "number";
-  if (!isMapped && !isGenerated && extra.some((argument) => argument !== undefined))
+  if (!isGenerated && findExtraArgument(extra) !== undefined)
     throw new TypeError(`${usage} received an extra argument, which would have no effect; ${remedy}`);
 }

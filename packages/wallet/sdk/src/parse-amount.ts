@@ -1,6 +1,7 @@
 import { parseDecimal } from "@mobilecoin-ts/documents/internal";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import { SdkError } from "./error.ts";
+import { rejectExtraArguments } from "./known-fields.ts";
 import type { Token } from "./network/network.ts";
 import { readTokenId } from "./token-id.ts";
 import {
@@ -47,7 +48,13 @@ export function parseAmount(
         /** The tokens whose symbols the text may use, as in `Network.tokens`. */
         readonly tokens?: readonly Token[] | undefined;
       },
+): Amount;
+export function parseAmount(
+  text: string,
+  tokenOrNetwork?: Parameters<typeof parseAmount>[1],
+  ...extra: unknown[]
 ): Amount {
+  rejectExtraArguments("parseAmount(text, tokenOrNetwork)", extra);
   const [expected, network] =
     typeof tokenOrNetwork === "object" ? [undefined, tokenOrNetwork] : [tokenOrNetwork, undefined];
   requireTokenSource("parseAmount", network);

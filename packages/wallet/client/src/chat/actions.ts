@@ -3,10 +3,12 @@ import {
   checkAction,
   checkCall,
   createIdempotencyKey,
+  findKeyProblem,
   INTERNALS,
   MAX_NOTE_LENGTH,
   MAX_USER_LENGTH,
   type MessageFields,
+  requireCompleteKey,
   SdkError,
 } from "@mobilecoin-ts/sdk/internal/values";
 import { toError } from "../flow/external-store.ts";
@@ -80,6 +82,8 @@ export function createActions(
   return {
     async review(...args) {
       const [{ to, amount, note: text, idempotencyKey }] = checkCall("conversation.review", args);
+      // A key may contain the user's id, which can be any text.
+      if (findKeyProblem(to) === undefined) requireCompleteKey(idempotencyKey);
       const note = text ?? "";
       const { from } = (await readMember(to, note)) ?? {};
       if (from === undefined) throw refuse("missing");

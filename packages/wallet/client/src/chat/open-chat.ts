@@ -11,6 +11,7 @@ import {
   INTERNALS,
   MAX_USER_LENGTH,
   type OptionTypes,
+  rejectExtraArguments,
   SdkError,
 } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
@@ -61,7 +62,9 @@ export const CHAT_OPTIONS: OptionTypes<ChatOptions> = { domain: "custom", user: 
  * await chat.close();
  * ```
  */
-export function openChat(wallet: OpenWallet | PageWallet, options: ChatOptions): Chat {
+export function openChat(wallet: OpenWallet | PageWallet, options: ChatOptions): Chat;
+export function openChat(wallet: OpenWallet | PageWallet, options: ChatOptions, ...extra: unknown[]): Chat {
+  rejectExtraArguments("openChat(wallet, options)", extra, "put all options in one object");
   if (typeof wallet?.[INTERNALS] !== "object")
     throw new TypeError("expected an open wallet as the first argument; await the result of openWallet");
   const { domain, user, send } = checkOptions("openChat", options, CHAT_OPTIONS);

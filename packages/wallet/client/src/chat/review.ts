@@ -85,7 +85,7 @@ export async function reviewOrder(
   };
   const sender = saved ?? new PaymentSender(wallet, key);
   const reviewer = new PaymentReview(wallet, sender, check);
-  reviewer.review(saved === undefined ? payee : undefined, { idempotencyKey: key });
+  reviewer.review(saved === undefined ? payee : undefined, { idempotencyKey: key, acceptsAnyKey: true });
   const { quote, quotedCall, error } = await waitFor(reviewer, ({ isReviewing }) => !isReviewing, closing);
 
   // The quote has synced. It may have failed only because the key's payment has spent the funds.

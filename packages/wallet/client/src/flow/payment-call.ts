@@ -58,7 +58,9 @@ export async function repeatCall(
   if (saved !== undefined && saved.termsId !== (shownTermsId ?? saved.termsId)) return saved.payment;
   if (saved?.repetition !== undefined) {
     const { payees, options, merges } = saved.repetition;
-    return createCall(wallet, payees, { ...options, idempotencyKey }, merges).send(hooks);
+    return createCall(wallet, payees, { ...options, idempotencyKey, acceptsAnyKey: true }, merges).send(
+      hooks,
+    );
   }
   if (own !== undefined && own.termsId === saved?.termsId) return own.send(hooks);
   if (payment !== undefined && payment.outcome !== "unpaid") return wallet.submit(idempotencyKey);

@@ -1,4 +1,4 @@
-import { checkOptions } from "@mobilecoin-ts/sdk/internal/values";
+import { checkOptions, rejectExtraArguments } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
 import { getFeed } from "../flow/wallet-feed.ts";
@@ -41,10 +41,13 @@ export interface UseBalanceResult {
  * }
  * ```
  */
+export function useBalance(wallet: PageWallet | undefined, options?: UseBalanceOptions): UseBalanceResult;
 export function useBalance(
   wallet: PageWallet | undefined,
   options: UseBalanceOptions = {},
+  ...extra: unknown[]
 ): UseBalanceResult {
+  rejectExtraArguments("useBalance(wallet, options)", extra, "put all options in one object");
   const { tokenId } = checkOptions("useBalance", options, { tokenId: "custom" });
   useCancellations(wallet);
   const { snapshot, hasSynced, error } = useStore(wallet && getFeed(wallet)) ?? {};

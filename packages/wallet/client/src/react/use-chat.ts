@@ -1,4 +1,4 @@
-import { checkOptions } from "@mobilecoin-ts/sdk/internal/values";
+import { checkOptions, rejectExtraArguments } from "@mobilecoin-ts/sdk/internal/values";
 import { useEffect, useMemo, useState } from "react";
 import { CHAT_OPTIONS, openChat } from "../chat/open-chat.ts";
 import type { Chat } from "../chat/types.ts";
@@ -27,7 +27,13 @@ import type { Chat } from "../chat/types.ts";
 export function useChat(
   wallet: Parameters<typeof openChat>[0] | undefined,
   options: Parameters<typeof openChat>[1],
+): Chat | undefined;
+export function useChat(
+  wallet: Parameters<typeof openChat>[0] | undefined,
+  options: Parameters<typeof openChat>[1],
+  ...extra: unknown[]
 ): Chat | undefined {
+  rejectExtraArguments("useChat(wallet, options)", extra, "put all options in one object");
   const { domain, user, send } = checkOptions("useChat", options, CHAT_OPTIONS);
   // Each chat has its own object, so that a closing chat never calls the next user's `send`.
   const current = useMemo(() => ({ wallet, domain, user, send }), [wallet, domain, user]);

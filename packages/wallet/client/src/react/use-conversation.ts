@@ -1,4 +1,4 @@
-import { SdkError } from "@mobilecoin-ts/sdk/internal/values";
+import { rejectExtraArguments, SdkError } from "@mobilecoin-ts/sdk/internal/values";
 import { useEffect, useState } from "react";
 import type { Chat, ChatMessage, Conversation } from "../chat/types.ts";
 
@@ -42,7 +42,14 @@ export function useConversation(
   chat: Chat | undefined,
   id: string,
   messages: readonly ChatMessage[],
+): Conversation | undefined;
+export function useConversation(
+  chat: Chat | undefined,
+  id: string,
+  messages: readonly ChatMessage[],
+  ...extra: unknown[]
 ): Conversation | undefined {
+  rejectExtraArguments("useConversation(chat, id, messages)", extra);
   const [result, setResult] = useState<Result>();
   useEffect(() => {
     if (!chat) return;

@@ -1,3 +1,4 @@
+import { rejectExtraArguments } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { useMemo } from "react";
 import { ExternalStore, toError } from "../flow/external-store.ts";
@@ -94,7 +95,13 @@ class WalletOpener<Wallet extends PageWallet> extends ExternalStore<Omit<UseWall
 export function useWallet<Wallet extends PageWallet>(
   open: (() => Promise<Wallet>) | undefined,
   dependencies: readonly unknown[],
+): UseWalletResult<Wallet>;
+export function useWallet<Wallet extends PageWallet>(
+  open: (() => Promise<Wallet>) | undefined,
+  dependencies: readonly unknown[],
+  ...extra: unknown[]
 ): UseWalletResult<Wallet> {
+  rejectExtraArguments("useWallet(open, dependencies)", extra);
   const opener = useMemo(() => open && new WalletOpener(open), [open === undefined, ...dependencies]);
   const state = useStore(opener) ?? OPENING;
   useCancellations(state.wallet, { syncs: false });

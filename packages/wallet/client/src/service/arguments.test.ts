@@ -128,3 +128,14 @@ test.for([new Headers({ a: "b" }), new Map([["a", "b"]]), { a: undefined }])(
     );
   },
 );
+
+test("a key that was built from a missing value is sent only if the request cannot pay", async () => {
+  const key = { idempotency_key: "order-undefined" };
+  await expect(withdrawals.create({ ...payment, ...key })).rejects.toThrow("other payments may share it");
+  await expect(withdrawals.sweep({ ...sweep, ...key })).rejects.toThrow("other payments may share it");
+  expect(sent).toEqual([]);
+  await expect(withdrawals.get({ ...id, ...key })).rejects.toThrow();
+  await expect(withdrawals.cancel({ ...id, ...key })).rejects.toThrow();
+  await expect(withdrawals.sweep({ ...sweep, ...key, dry_run: true })).rejects.toThrow();
+  expect(sent).toHaveLength(3);
+});

@@ -1,5 +1,5 @@
 /** The objects that methods accept whole, and the checks that a field's type cannot express. */
-import { parseAmount, readField } from "@mobilecoin-ts/sdk/internal/values";
+import { findKeyProblem, parseAmount, readField } from "@mobilecoin-ts/sdk/internal/values";
 import { PARAMETERS, RESPONSE_FIELDS } from "./api-fields.ts";
 import type { Deposit, Invoice } from "./api-types.ts";
 import {
@@ -74,6 +74,12 @@ export function requireKey({ idempotency_key: key }: WithdrawalId): void {
   throw createArgumentError(
     "a withdrawal needs an idempotency_key: store the result of createIdempotencyKey() with the withdrawal, and then pass it",
   );
+}
+
+/** Checks the key of a request that may pay. @throws TypeError if it was built from a missing value. */
+export function requirePayableKey({ idempotency_key }: Partial<WithdrawalId>): void {
+  const problem = findKeyProblem(idempotency_key);
+  if (problem !== undefined) throw createArgumentError(problem);
 }
 
 /** Checks a webhook's headers. @throws TypeError if JSON would lose one, as it does with `Headers` or an unset variable. */

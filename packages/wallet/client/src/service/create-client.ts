@@ -1,3 +1,4 @@
+import { rejectExtraArguments } from "@mobilecoin-ts/sdk/internal/values";
 import { PARAMETERS } from "./api-fields.ts";
 import {
   ACCOUNT,
@@ -39,7 +40,9 @@ const ONCE = { isRepeatable: false };
  * for await (const deposit of service.deposits.list()) console.log(deposit.amount);
  * ```
  */
-export function createServiceClient(options: ServiceClientOptions): ServiceClient {
+export function createServiceClient(options: ServiceClientOptions): ServiceClient;
+export function createServiceClient(options: ServiceClientOptions, ...extra: unknown[]): ServiceClient {
+  rejectExtraArguments("createServiceClient(options)", extra, "put all options in one object");
   const api = new Transport(options);
   return {
     accounts: {

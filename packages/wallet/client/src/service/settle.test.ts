@@ -81,3 +81,11 @@ test.each([
 ])("sends nothing for %j, even if it cancels", async (fields, message) => {
   await expect(settleWith(fields, { cancel: true })).rejects.toThrow(message);
 });
+
+test.each(["order-undefined", "order-[object Object]"])(
+  "sends nothing for the key %s, unless it cancels",
+  async (idempotency_key) => {
+    await expect(settleWith({ idempotency_key })).rejects.toThrow("other payments may share it");
+    await expect(settleWith({ idempotency_key }, { cancel: true })).rejects.toThrow(SENT);
+  },
+);

@@ -12,6 +12,7 @@ import {
   readParams,
   requireAmountForm,
   requireKey,
+  requirePayableKey,
   toAmountJson,
   WITHDRAWAL,
 } from "./arguments.ts";
@@ -182,6 +183,7 @@ export function readSettlement(params: WithdrawalRequest, settleOptions: SettleO
   const fields = options.cancel ? PAYMENT : omit(PAYMENT, ...ATTEMPT_OPTIONS);
   const request = readParams(params, { ...fields, recipient_public_address: "any" }, WITHDRAWAL);
   requireKey(request);
+  if (!options.cancel) requirePayableKey(request);
   readId("account", request.account_id);
   requireAmount(request.amount, options);
   if (!isAmountBug(request.amount)) requireAmountForm(request.amount);

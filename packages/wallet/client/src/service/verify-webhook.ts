@@ -1,4 +1,6 @@
 /** Verifies messages according to Standard Webhooks (https://www.standardwebhooks.com). */
+
+import { rejectExtraArguments } from "@mobilecoin-ts/sdk/internal/values";
 import type { Deposit, InvoiceEvent, WithdrawalEvent } from "./api-types.ts";
 import { ServiceClientError } from "./error.ts";
 import { isMessage, type JsonObject, parseObject } from "./responses.ts";
@@ -56,10 +58,16 @@ const MAX_SIGNATURES = 4;
  * }
  * ```
  */
+export function verifyWebhook(
+  request: Request | NodeRequest,
+  secret: string | undefined,
+): Promise<WebhookEvent>;
 export async function verifyWebhook(
   request: Request | NodeRequest,
   secret: string | undefined,
+  ...extra: unknown[]
 ): Promise<WebhookEvent> {
+  rejectExtraArguments("verifyWebhook(request, secret)", extra);
   const keyBytes = decodeHash("whsec_", secret?.trim() ?? "");
   if (keyBytes === undefined)
     throw new TypeError(

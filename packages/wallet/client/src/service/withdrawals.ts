@@ -1,7 +1,15 @@
 import { readField } from "@mobilecoin-ts/sdk/internal/values";
 import { PARAMETERS } from "./api-fields.ts";
 import type { Methods, TransactionLog } from "./api-types.ts";
-import { PAYMENT, RECORDS, readParams, requireKey, toAmountJson, WITHDRAWAL } from "./arguments.ts";
+import {
+  PAYMENT,
+  RECORDS,
+  readParams,
+  requireKey,
+  requirePayableKey,
+  toAmountJson,
+  WITHDRAWAL,
+} from "./arguments.ts";
 import { createArgumentError, readArgument } from "./check-fields.ts";
 import type { ServiceClient, SweepDryRun, SweepParams } from "./client-types.ts";
 import { ServiceClientError } from "./error.ts";
@@ -19,24 +27,31 @@ export function bindWithdrawals(api: Transport, running: RunningWithdrawals): Se
   function sweep(params: SweepParams, call?: RequestOptions): Promise<TransactionLog>;
   async function sweep(params: SweepParams & { dry_run?: boolean }, call?: RequestOptions): Promise<unknown> {
     const request = readParams(params, PARAMETERS.build_and_submit_sweep);
+    if (!request.dry_run) requirePayableKey(request);
     const result = await running.run(request, (stopped) =>
       api.method("build_and_submit_sweep", request, request.dry_run ? "quote" : LOG, call, { stopped }),
     );
     return request.dry_run ? result : result[LOG];
   }
+  const pay: ServiceClient["withdrawals"]["create"] = async (params, call) => {
+    const request = { ...params, amount: toAmountJson(params.amount) };
+    const result = await running.run(request, (stopped) =>
+      api.method("build_and_submit_transaction", request, LOG, call, { stopped }),
+    );
+    return result[LOG];
+  };
   const withdrawals: ServiceClient["withdrawals"] = {
     async settle(params, settleOptions = {}) {
       const { request, options } = readSettlement(params, settleOptions);
-      return running.run(request, (stopped) => settle(withdrawals, request, options, stopped));
+      // A cancellation that comes too late repeats the request to compare its terms, so it must accept every key.
+      const calls = { ...withdrawals, create: pay };
+      return running.run(request, (stopped) => settle(calls, request, options, stopped));
     },
     async create(params, call) {
       const checked = readParams(params, PAYMENT, WITHDRAWAL);
       requireKey(checked);
-      const request = { ...checked, amount: toAmountJson(checked.amount) };
-      const result = await running.run(request, (stopped) =>
-        api.method("build_and_submit_transaction", request, LOG, call, { stopped }),
-      );
-      return result[LOG];
+      requirePayableKey(checked);
+      return pay(checked, call);
     },
     sweep,
     get: async (params, call) =>

@@ -11,6 +11,7 @@ import { MAX_RESPONSE_BYTES } from "../connect/http-transport.ts";
 import { NetworkServices } from "../connect/network-services.ts";
 import { RequestLog } from "../connect/request-log.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import type {
   LedgerAccess,
   LedgerHeights,
@@ -61,8 +62,15 @@ export interface ConnectLedgerOptions extends ConnectOptions {
 export function connectLedger(
   ledger: string | LedgerStore,
   network: Network,
+  options?: ConnectLedgerOptions,
+): LedgerConnection;
+export function connectLedger(
+  ledger: string | LedgerStore,
+  network: Network,
   options: ConnectLedgerOptions = {},
+  ...extra: unknown[]
 ): LedgerConnection {
+  rejectExtraArguments("connectLedger(ledger, network, options)", extra, "put all options in one object");
   const { scanThreads, quorumBlockCount, ...connect } = checkOptions("connectLedger", options, {
     ...CONNECT_OPTIONS,
     scanThreads: "object",

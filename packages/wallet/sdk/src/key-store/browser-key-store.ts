@@ -5,6 +5,7 @@
 
 import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
 import type { Store } from "../store/store.ts";
 import { MIN_PASSWORD_LENGTH } from "./password-problem.ts";
@@ -122,12 +123,15 @@ const PADDED_LENGTH = 512;
  * }
  * ```
  */
+export function browserKeyStore(options?: {
+  /** The name that distinguishes this phrase from the origin's others. Defaults to `wallet`. */
+  readonly name?: string;
+}): BrowserKeyStore;
 export function browserKeyStore(
-  options: {
-    /** The name that distinguishes this phrase from the origin's others. Defaults to `wallet`. */
-    readonly name?: string;
-  } = {},
+  options: Parameters<typeof browserKeyStore>[0] = {},
+  ...extra: unknown[]
 ): BrowserKeyStore {
+  rejectExtraArguments("browserKeyStore(options)", extra, "put all options in one object");
   const { name = "wallet" } = checkOptions("browserKeyStore", options, { name: "string" });
   return createKeyStore(indexedDbStore(`mobilecoin-ts.phrase.${name}`));
 }

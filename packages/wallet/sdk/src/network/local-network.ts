@@ -2,6 +2,7 @@ import { reasonOf, streamChunks, systemClock, withTimeLimit } from "@mobilecoin-
 import { ContentPolicyError, defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import { LOCAL_NETWORK } from "./local-network-url.ts";
 import type { Network } from "./network.ts";
 import { MAX_FILE_LENGTH, parseNetwork } from "./network-file.ts";
@@ -48,7 +49,9 @@ export interface LocalNetworkOptions {
  * await using wallet = await openWallet({ network, account: mnemonic });
  * ```
  */
-export async function localNetwork(options: LocalNetworkOptions = {}): Promise<Network> {
+export function localNetwork(options?: LocalNetworkOptions): Promise<Network>;
+export async function localNetwork(options: LocalNetworkOptions = {}, ...extra: unknown[]): Promise<Network> {
+  rejectExtraArguments("localNetwork(options)", extra, "put all options in one object");
   const { url = LOCAL_NETWORK, signal } = checkOptions("localNetwork", options, {
     url: "string",
     signal: "signal",

@@ -10,7 +10,7 @@ import {
 } from "@mobilecoin-ts/documents";
 import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
-import { readField } from "../known-fields.ts";
+import { readField, rejectExtraArguments } from "../known-fields.ts";
 import type { Network } from "./network.ts";
 import { checked, day, networkShape, readNetworkFile } from "./network-file.ts";
 
@@ -149,8 +149,20 @@ export function updatedNetwork(
   network: Network,
   signedFile: string,
   keys: readonly Uint8Array[],
+  options?: UpdatedNetworkOptions,
+): Network;
+export function updatedNetwork(
+  network: Network,
+  signedFile: string,
+  keys: readonly Uint8Array[],
   options: UpdatedNetworkOptions = {},
+  ...extra: unknown[]
 ): Network {
+  rejectExtraArguments(
+    "updatedNetwork(network, signedFile, keys, options)",
+    extra,
+    "put all options in one object",
+  );
   // Ignoring this option would leave the caller without protection against a replayed file.
   if (readField(options, "store") !== undefined)
     throw new TypeError("the store option requires updatedNetwork from the worker or React Native entry");

@@ -85,7 +85,9 @@ const queue = new TaskQueue();
  * if (phrase === undefined) console.log("Offer to restore or create a wallet");
  * ```
  */
-export function secureKeyStore(options: KeyStoreOptions = {}): KeyStore {
+export function secureKeyStore(options?: KeyStoreOptions): KeyStore;
+export function secureKeyStore(options: KeyStoreOptions = {}, ...extra: unknown[]): KeyStore {
+  rejectExtraArguments("secureKeyStore(options)", extra, "put all options in one object");
   const { name = "wallet", requireAuthentication = false } = checkOptions("secureKeyStore", options, {
     name: "string",
     requireAuthentication: "boolean",

@@ -69,7 +69,9 @@ const THIS_PLATFORM: Platform = {
  * console.log(wallet.engine.kind, formatAmount((await wallet.sync()).amounts().total));
  * ```
  */
-export function openWallet(options: NativeWalletOptions): Promise<NativeWallet> {
+export function openWallet(options: NativeWalletOptions): Promise<NativeWallet>;
+export async function openWallet(options: NativeWalletOptions, ...extra: unknown[]): Promise<NativeWallet> {
+  rejectExtraArguments("openWallet(options)", extra, "put all options in one object");
   return openWalletOn(THIS_PLATFORM, options);
 }
 
@@ -124,15 +126,27 @@ export async function generateMnemonic(...extra: unknown[]): Promise<string> {
  * }
  * ```
  */
+export function updatedNetwork(
+  network: Network | string,
+  signedFile: string | undefined,
+  keys: readonly Uint8Array[],
+  options?: UpdatedNetworkOptions & {
+    /** The name of the database that stores the accepted file, or a custom store, which the caller must close. */
+    readonly store?: string | Store;
+  },
+): Promise<Network>;
 export async function updatedNetwork(
   network: Network | string,
   signedFile: string | undefined,
   keys: readonly Uint8Array[],
-  options: UpdatedNetworkOptions & {
-    /** The name of the database that stores the accepted file, or a custom store, which the caller must close. */
-    readonly store?: string | Store;
-  } = {},
+  options: Parameters<typeof updatedNetwork>[3] = {},
+  ...extra: unknown[]
 ): Promise<Network> {
+  rejectExtraArguments(
+    "updatedNetwork(network, signedFile, keys, options)",
+    extra,
+    "put all options in one object",
+  );
   const { store, ...checked } = checkOptions("updatedNetwork", options, { store: "custom", time: "date" });
   requireStoreType("updatedNetwork", store, "remote");
   return updateNetworkOn(THIS_PLATFORM, { network, signedFile, keys, options: checked }, store);

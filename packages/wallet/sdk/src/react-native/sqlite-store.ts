@@ -2,6 +2,7 @@ import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { requireType } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { swappingUpdate } from "../store/swapping-update.ts";
 import type { SqliteDatabase, SqliteLibrary } from "./peer-types.ts";
@@ -31,7 +32,9 @@ PRAGMA user_version = ${VERSION};`;
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: sqliteStore("wallet") });
  * ```
  */
-export function sqliteStore(name: string, library?: SqliteLibrary): Store {
+export function sqliteStore(name: string, library?: SqliteLibrary): Store;
+export function sqliteStore(name: string, library?: SqliteLibrary, ...extra: unknown[]): Store {
+  rejectExtraArguments("sqliteStore(name, library)", extra);
   requireType("sqliteStore", "name", "string", name);
   const queue = new TaskQueue();
   let database: SqliteDatabase | undefined;

@@ -8,7 +8,7 @@ import { requireSubaddresses, type Subaddresses } from "../account/subaddresses/
 import type { OptionTypes } from "../check-options.ts";
 import { connectNetwork, NetworkConnection } from "../connect/connect-network.ts";
 import type { ConnectOptions } from "../connect/connect-options.ts";
-import { listUnknownFields } from "../known-fields.ts";
+import { listUnknownFields, rejectExtraArguments } from "../known-fields.ts";
 import { isDevnet } from "../network/is-devnet.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
 import type { Network } from "../network/network.ts";
@@ -186,7 +186,9 @@ const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
  * console.log(formatAmount(snapshot.amounts().total));
  * ```
  */
-export async function openWallet(options: OpenWalletOptions): Promise<OpenWallet> {
+export function openWallet(options: OpenWalletOptions): Promise<OpenWallet>;
+export async function openWallet(options: OpenWalletOptions, ...extra: unknown[]): Promise<OpenWallet> {
+  rejectExtraArguments("openWallet(options)", extra, "put all options in one object");
   const { account, network, signer } = checkOpenOptions(options, OPEN_OPTIONS, "direct");
   requireSameCopy({ account, network, signer });
   return openWalletWith(options, new EventHub());

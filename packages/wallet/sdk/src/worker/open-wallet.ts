@@ -2,6 +2,7 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
+import { rejectExtraArguments } from "../known-fields.ts";
 import type { Network } from "../network/network.ts";
 import type { UpdatedNetworkOptions } from "../network/signed-network.ts";
 import type { NetworkUpdate } from "../network/stored-network.ts";
@@ -32,7 +33,9 @@ import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED, type WantedWallet } f
  * document.title = formatAmount(snapshot.amounts().total);
  * ```
  */
-export async function openWallet(options: PageWalletOptions): Promise<PageWallet> {
+export function openWallet(options: PageWalletOptions): Promise<PageWallet>;
+export async function openWallet(options: PageWalletOptions, ...extra: unknown[]): Promise<PageWallet> {
+  rejectExtraArguments("openWallet(options)", extra, "put all options in one object");
   const {
     worker: providedWorker,
     store,
@@ -82,16 +85,28 @@ export async function openWallet(options: PageWalletOptions): Promise<PageWallet
  * }
  * ```
  */
+export function updatedNetwork(
+  network: Network | string,
+  signedFile: string | undefined,
+  keys: readonly Uint8Array[],
+  options?: UpdatedNetworkOptions &
+    Pick<PageWalletOptions, "worker"> & {
+      /** The name of the IndexedDB database that stores the accepted file. */
+      readonly store?: string;
+    },
+): Promise<Network>;
 export async function updatedNetwork(
   network: Network | string,
   signedFile: string | undefined,
   keys: readonly Uint8Array[],
-  options: UpdatedNetworkOptions &
-    Pick<PageWalletOptions, "worker"> & {
-      /** The name of the IndexedDB database that stores the accepted file. */
-      readonly store?: string;
-    } = {},
+  options: Parameters<typeof updatedNetwork>[3] = {},
+  ...extra: unknown[]
 ): Promise<Network> {
+  rejectExtraArguments(
+    "updatedNetwork(network, signedFile, keys, options)",
+    extra,
+    "put all options in one object",
+  );
   const { store, worker, ...checked } = checkOptions("updatedNetwork", options, {
     store: "string",
     worker: "object",

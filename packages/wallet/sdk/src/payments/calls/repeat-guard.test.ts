@@ -157,7 +157,7 @@ test.each([
       return opened.promise;
     };
     calls.push(wallet.pay(order, { ...QUICKLY, authorize }));
-    await reached.promise;
+    await Promise.race([reached.promise, calls.at(-1)]);
   }
   gates[1 - slow]!.opened.resolve();
   const winner = await calls[1 - slow]!;
@@ -171,7 +171,7 @@ test("a call that has crashed before it stored a transaction rejects nothing", a
   const reached = Promise.withResolvers<void>();
   const authorize = () => new Promise<void>(() => reached.resolve());
   const crashed = first.pay(order, { authorize }).catch(() => {});
-  await reached.promise;
+  await Promise.race([reached.promise, crashed]);
   await using second = await open();
   await (await second.pay(order, QUICKLY)).confirmed(QUICKLY);
   await first.close();
@@ -201,7 +201,7 @@ test.each([true, false])(
     channel.port2.start();
     const page = await openInWorker({ account: phrase, network: mainnet, worker: channel.port1 });
     const call = page.pay(order, QUICKLY);
-    await answered.promise;
+    await Promise.race([answered.promise, call]);
     if (isDelivered) await call.then(() => page.close());
     else await setImmediate();
     channel.port1.close();
@@ -238,4 +238,47 @@ test("a repeat that the user has approved is paid, and rejects later ones", asyn
     keyless: { isApproved: true },
   });
   expect(await readEarlierId(first.pay(order))).toBe(approved.id);
+});
+
+test("a call that fails without paying leaves the earlier payments listed", async () => {
+  await using first = await open();
+  const payment = await first.pay(order, QUICKLY);
+  await payment.confirmed(QUICKLY);
+  await expect(first.pay(order, { maxFee: 1n })).rejects.toMatchObject({ code: "FeeTooHigh" });
+  await expect(first.pay(order, { maxFee: 1n })).rejects.toMatchObject({ code: "FeeTooHigh" });
+  await using second = await open();
+  expect(await readEarlierId(second.pay(order))).toBe(payment.id);
+});
+
+test("a failed call for a payment that is already paid rejects later ones", async () => {
+  await using wallet = await open();
+  const payment = await wallet.pay(order, QUICKLY);
+  await payment.confirmed(QUICKLY);
+  leaveRecentPast();
+  const resumed = wallet.pay(order, { idempotencyKey: payment.id, signal: AbortSignal.abort() });
+  await expect(resumed).rejects.toThrow();
+  expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
+});
+
+test("a running call that has stored its transaction does not reject its wallet's next one", async () => {
+  await using wallet = await open();
+  const next = Promise.withResolvers<unknown>();
+  const propose = ledger.propose.bind(ledger);
+  vi.spyOn(ledger, "propose").mockImplementationOnce(async (tx) => {
+    next.resolve(wallet.pay(order, QUICKLY));
+    await next.promise.catch(() => {});
+    return propose(tx);
+  });
+  await Promise.all([wallet.pay(order, QUICKLY), next.promise]);
+  expect(listTransactions(ledger)).toHaveLength(2);
+});
+
+test("a keyless call that its layer repeats is not rejected by a later payment", async () => {
+  await using first = await open();
+  const options = { ...QUICKLY, idempotencyKey: "generated", keyless: {} };
+  await first.pay(order, options);
+  await first.pay(order, QUICKLY);
+  await using second = await open();
+  expect((await second.pay(order, options)).id).toBe("generated");
+  expect(listTransactions(ledger)).toHaveLength(2);
 });

@@ -41,6 +41,7 @@ export interface SavedCall {
 
 /** Whether a call with each option can be saved. The options for waiting do not affect the payment, so they are dropped. */
 const CAN_SAVE: Readonly<Record<keyof (PayOptions & WaitOptions & RepeatOptions), boolean>> = {
+  acceptsAnyKey: true,
   acknowledgesLater: true,
   authorize: false,
   series: false,

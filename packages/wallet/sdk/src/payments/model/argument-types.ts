@@ -1,4 +1,6 @@
 /** Declares the types that the arguments of spending calls have at run time, and reads a value of such a type. */
+
+import { TYPES, type ValueType } from "../../check-options.ts";
 import { describeNonRecord, findFieldProblem, isObject, readField } from "../../known-fields.ts";
 import { findTokenId } from "../../token-id.ts";
 
@@ -10,11 +12,7 @@ interface Result {
 }
 
 /** The accepted forms of a value. */
-export interface ArgumentType {
-  /** The forms in words, for an error message. */
-  readonly expected: string;
-  /** Returns whether a value is valid as a whole. */
-  readonly accepts?: (value: unknown) => boolean;
+export interface ArgumentType extends ValueType {
   /** The fields of the value's object form. */
   readonly fields?: Readonly<Record<string, ArgumentType>>;
   readonly required?: readonly string[];
@@ -60,27 +58,10 @@ const AMOUNT_RESULTS = [
   declareResult("value tokenId state", "blockIndex publicKey paymentRequestId spentIn"),
 ];
 
-const isText = (value: unknown) => typeof value === "string";
-const isBigint = (value: unknown) => typeof value === "bigint";
+const isText = TYPES.string.accepts;
 const isAddress = (value: unknown) => ArrayBuffer.isView(readField(value, "viewPublicKey"));
 
-export const TEXT: ArgumentType = { expected: "a string", accepts: isText };
 export const KEY: ArgumentType = { expected: "a string, such as String(order.id)", accepts: isText };
-export const BIGINT: ArgumentType = { expected: "a bigint, such as 7n", accepts: isBigint };
-export const NUMBER: ArgumentType = {
-  expected: "a number",
-  accepts: (value) => typeof value === "number" && !Number.isNaN(value),
-};
-export const FLAG: ArgumentType = { expected: "a boolean", accepts: (value) => typeof value === "boolean" };
-export const CALLBACK: ArgumentType = {
-  expected: "a function",
-  accepts: (value) => typeof value === "function",
-};
-export const SIGNAL: ArgumentType = {
-  expected: "an AbortSignal",
-  accepts: (value) => typeof readField(value, "aborted") === "boolean",
-};
-export const BYTES: ArgumentType = { expected: "a Uint8Array", accepts: ArrayBuffer.isView };
 export const TOKEN_ID: ArgumentType = {
   expected: "a token's id, such as 0n for MOB or 1n for eUSD",
   accepts: (value) => findTokenId(value) !== undefined,
@@ -92,9 +73,9 @@ export const RECIPIENT: ArgumentType = {
 };
 export const AMOUNT: ArgumentType = {
   expected: 'a string such as "12.5 MOB", a bigint or { value, tokenId }',
-  accepts: (value) => isText(value) || isBigint(value),
+  accepts: (value) => isText(value) || TYPES.bigint.accepts(value),
   fields: {
-    value: { expected: "a bigint, as in { value: 5n, tokenId: 0n }", accepts: isBigint },
+    value: { ...TYPES.bigint, expected: "a bigint, as in { value: 5n, tokenId: 0n }" },
     tokenId: TOKEN_ID,
   },
   required: ["value"],

@@ -10,6 +10,8 @@ import { parseAmount } from "../../parse-amount.ts";
 import { findTokenId, readTokenId } from "../../token-id.ts";
 import type { TokenSource } from "../../tokens.ts";
 import { AMOUNT, readArgument } from "./argument-types.ts";
+import { requireCompleteKey } from "./check-call.ts";
+import type { CallerOptions } from "./keyless.ts";
 import { generateKey } from "./payment-ids.ts";
 
 /**
@@ -143,4 +145,13 @@ export function idempotencyKeyOf(key: string | undefined, random: RandomBytes): 
     "the idempotency key must be a non-empty string; omit it to get a random key",
     { data: { outcome: "unpaid" } },
   );
+}
+
+/** Works like `idempotencyKeyOf` for a call that may send funds, and also applies `requireCompleteKey`. */
+export function readSpendingKey(
+  { idempotencyKey, acceptsAnyKey }: CallerOptions & { readonly idempotencyKey?: string | undefined },
+  random: RandomBytes,
+): string {
+  if (!acceptsAnyKey) requireCompleteKey(idempotencyKey);
+  return idempotencyKeyOf(idempotencyKey, random);
 }

@@ -1,25 +1,18 @@
 /** Declares the arguments of every call that spends, reserves or cancels, and of the calls that preview one. */
-import { describeNonRecord } from "../../known-fields.ts";
+import { TYPES } from "../../check-options.ts";
 import {
   ADDRESS,
   AMOUNT,
   type ArgumentType,
-  BIGINT,
-  BYTES,
-  CALLBACK,
-  FLAG,
   GIFT,
   HISTORY_ENTRY,
   KEY,
   MERGE_STEP,
-  NUMBER,
   OFFER,
   PAYMENT,
   QUOTE,
   RECIPIENT,
   SHORTFALL,
-  SIGNAL,
-  TEXT,
   TOKEN_ID,
 } from "./argument-types.ts";
 
@@ -35,13 +28,18 @@ function record(fields: Call, rules: Omit<ArgumentType, "expected" | "fields"> =
   };
 }
 
-const WAITING = { signal: SIGNAL, pollInterval: NUMBER, resubmitInterval: NUMBER, onRetry: CALLBACK };
+const WAITING = {
+  signal: TYPES.signal,
+  pollInterval: TYPES.number,
+  resubmitInterval: TYPES.number,
+  onRetry: TYPES.function,
+};
 const SENDING = { maxFee: AMOUNT, ...WAITING };
 
 const MEMOS: ArgumentType = {
   expected: '"history", "none" or an object; payments cannot carry text',
   accepts: (value) => value === "history" || value === "none",
-  fields: { sender: BIGINT, paymentIntentId: BIGINT, redemption: BYTES },
+  fields: { sender: TYPES.bigint, paymentIntentId: TYPES.bigint, redemption: TYPES.bytes },
   exclusive: "redemption",
 };
 
@@ -55,17 +53,17 @@ const PAY_FIELDS = {
   maxFee: AMOUNT,
   fee: AMOUNT,
   memos: MEMOS,
-  from: BIGINT,
-  changeTo: BIGINT,
+  from: TYPES.bigint,
+  changeTo: TYPES.bigint,
   inputs: INPUTS,
   maxInputValue: AMOUNT,
-  tombstoneBlock: BIGINT,
-  authorize: CALLBACK,
+  tombstoneBlock: TYPES.bigint,
+  authorize: TYPES.function,
   ...WAITING,
 };
 
 /** The fields of `CallerOptions`. */
-const CALLER = ["keyless", "acknowledgesLater"];
+const CALLER = ["keyless", "acknowledgesLater", "acceptsAnyKey"];
 
 const PAY_RULES = {
   internal: ["series", "savesCall", "discardsAtStart", ...CALLER],
@@ -75,12 +73,12 @@ const PAY_RULES = {
 const WITH_AMOUNT = [QUOTE, PAYMENT, HISTORY_ENTRY, MERGE_STEP];
 
 const payee = record(
-  { to: RECIPIENT, amount: AMOUNT, tokenId: TOKEN_ID, paymentRequestId: BIGINT },
+  { to: RECIPIENT, amount: AMOUNT, tokenId: TOKEN_ID, paymentRequestId: TYPES.bigint },
   { required: ["to"], results: WITH_AMOUNT, mayBeList: true },
 );
 
 const payment: ArgumentType = {
-  ...TEXT,
+  ...TYPES.string,
   expected: "a payment or its idempotency key",
   fields: { id: KEY },
   required: ["id"],
@@ -88,25 +86,22 @@ const payment: ArgumentType = {
 };
 
 const gift: ArgumentType = {
-  ...TEXT,
+  ...TYPES.string,
   expected: "a gift or its code",
-  fields: { code: TEXT },
+  fields: { code: TYPES.string },
   required: ["code"],
   results: [GIFT],
 };
 
 const offer: ArgumentType = {
-  ...BYTES,
+  ...TYPES.bytes,
   expected: "an offer or its bytes",
-  fields: { bytes: BYTES },
+  fields: { bytes: TYPES.bytes },
   required: ["bytes"],
   results: [OFFER],
 };
 
-const TRANSACTION: ArgumentType = {
-  expected: "a signed transaction",
-  accepts: (value) => describeNonRecord(value) === undefined,
-};
+const TRANSACTION: ArgumentType = { ...TYPES.object, expected: "a signed transaction" };
 
 const TIME: ArgumentType = {
   expected: "a Date or Unix milliseconds",
@@ -115,7 +110,7 @@ const TIME: ArgumentType = {
 
 const PAY: Call = { payee, options: record(PAY_FIELDS, PAY_RULES) };
 
-const CHAT_FIELDS = { to: TEXT, amount: AMOUNT, note: TEXT };
+const CHAT_FIELDS = { to: TYPES.string, amount: AMOUNT, note: TYPES.string };
 
 export const HOOK_OPTIONS = record({ idempotencyKey: KEY });
 
@@ -124,7 +119,7 @@ export const CALLS = {
   quote: PAY,
   checkPayment: { payee, options: record(PAY_FIELDS, { ...PAY_RULES, required: ["idempotencyKey"] }) },
   prepare: PAY,
-  prepareUnsigned: { payee, options: record({ ...PAY_FIELDS, tombstoneDistance: BIGINT }, PAY_RULES) },
+  prepareUnsigned: { payee, options: record({ ...PAY_FIELDS, tombstoneDistance: TYPES.bigint }, PAY_RULES) },
   sweep: {
     to: RECIPIENT,
     options: record(
@@ -133,8 +128,8 @@ export const CALLS = {
         reserve: AMOUNT,
         tokenId: TOKEN_ID,
         memos: MEMOS,
-        paymentRequestId: BIGINT,
-        approve: CALLBACK,
+        paymentRequestId: TYPES.bigint,
+        approve: TYPES.function,
         ...SENDING,
       },
       { internal: ["maxAmount", "check", "series", "tombstoneBlock", "discardsAtStart", ...CALLER] },
@@ -143,19 +138,22 @@ export const CALLS = {
   merge: {
     // A merge needs no key, so only a goal can have the one that a shortfall reports.
     goal: record(
-      { amount: AMOUNT, tokenId: TOKEN_ID, outputs: NUMBER },
+      { amount: AMOUNT, tokenId: TOKEN_ID, outputs: TYPES.number },
       { required: ["amount"], results: [...WITH_AMOUNT, SHORTFALL] },
     ),
     options: record(SENDING),
   },
   submit: {
     payment,
-    options: record({ attempt: TEXT, ...SENDING }, { internal: ["discardsAtStart", "acknowledgesLater"] }),
+    options: record(
+      { attempt: TYPES.string, ...SENDING },
+      { internal: ["discardsAtStart", "acknowledgesLater"] },
+    ),
   },
   cancel: {
     payment,
     options: record(
-      { ...SENDING, authorize: CALLBACK },
+      { ...SENDING, authorize: TYPES.function },
       { internal: ["untilAccepted", "savesCall", "resumesCall", "stopsOnly"] },
     ),
   },
@@ -163,16 +161,19 @@ export const CALLS = {
   adopt: {
     id: KEY,
     tx: TRANSACTION,
-    options: record({ isSent: FLAG }, { required: ["isSent"], internal: ["isPrivate"] }),
+    options: record({ isSent: TYPES.boolean }, { required: ["isSent"], internal: ["isPrivate"] }),
   },
   "gifts.create": {
     amount: AMOUNT,
     options: record(
-      { idempotencyKey: KEY, note: TEXT, tokenId: TOKEN_ID, ...SENDING },
+      { idempotencyKey: KEY, note: TYPES.string, tokenId: TOKEN_ID, ...SENDING },
       { internal: ["discardsAtStart", ...CALLER] },
     ),
   },
-  "gifts.claim": { code: TEXT, options: record({ note: TEXT, subaddress: BIGINT, ...SENDING }) },
+  "gifts.claim": {
+    code: TYPES.string,
+    options: record({ note: TYPES.string, subaddress: TYPES.bigint, ...SENDING }),
+  },
   "gifts.cancel": { gift, options: record(SENDING) },
   "swaps.offer": {
     offerAmount: AMOUNT,
@@ -180,7 +181,7 @@ export const CALLS = {
     options: record({
       partial: record({ minFill: AMOUNT }, { required: ["minFill"] }),
       payTo: ADDRESS,
-      tombstoneDistance: BIGINT,
+      tombstoneDistance: TYPES.bigint,
     }),
   },
   "swaps.reserve": { offer },

@@ -3,9 +3,10 @@
  * fields, wrong types and extra arguments. Pages and hooks load this module, so it must not import cryptography.
  */
 import { SdkError } from "../../error.ts";
-import { describeNonRecord, isObject, readField } from "../../known-fields.ts";
+import { describeNonRecord, findExtraArgument, isObject, readField } from "../../known-fields.ts";
 import { type ArgumentType, readArgument } from "./argument-types.ts";
 import { CALLS, type CallName, HOOK_OPTIONS } from "./call-table.ts";
+import { findKeyProblem } from "./random-key.ts";
 
 /** The options of `usePayment`, which are checked together with each of its calls. */
 export interface HookOptions {
@@ -34,6 +35,16 @@ export function checkCall(name: CallName, args: readonly unknown[], hook?: HookO
  */
 export function checkAction(name: string, args: readonly unknown[]): void {
   readArguments(name, {}, args);
+}
+
+/**
+ * Checks the key of a call that may send funds. Lookups and cancellations accept every key.
+ *
+ * @throws The same error as `checkCall`, if the key was built from a missing value.
+ */
+export function requireCompleteKey(key: string | undefined): void {
+  const problem = findKeyProblem(key);
+  if (problem !== undefined) throw new SdkError("InvalidPayment", problem, { data: { outcome: "unknown" } });
 }
 
 /**
@@ -79,16 +90,14 @@ function readArguments(
     return isOmitted ? undefined : readArgument(value, type, parameter, reject);
   });
 
-  const extras = args.slice(declared.length).filter((extra) => extra !== undefined);
-  if (extras.length === 0 || isFromCallback(extras)) return copies;
-  const [extra] = extras;
+  const extra = findExtraArgument(args.slice(declared.length));
+  if (extra === undefined || isEvent(extra)) return copies;
   const actual = describeNonRecord(extra) ?? `{ ${Object.keys(Object(extra)).slice(0, 5).join(", ")} }`;
   throw reject(`unexpected extra argument; got ${actual}`);
 }
 
-/** Returns whether extra arguments are the index and list that `map` adds, or those of a DOM or React Native event. */
-function isFromCallback([first, second]: readonly unknown[]): boolean {
-  if (typeof first === "number") return Array.isArray(second);
-  if (typeof readField(first, "preventDefault") === "function") return true;
-  return ["nativeEvent", "target"].some((name) => isObject(readField(first, name)));
+/** Returns whether a value is a DOM or React Native event, which a call receives if it is used as a handler. */
+function isEvent(value: unknown): boolean {
+  if (typeof readField(value, "preventDefault") === "function") return true;
+  return ["nativeEvent", "target"].some((name) => isObject(readField(value, name)));
 }

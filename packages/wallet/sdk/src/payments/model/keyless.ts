@@ -10,7 +10,7 @@ export interface KeylessCall {
   readonly isApproved?: boolean;
 }
 
-/** The internal options with which a layer between the app and the wallet describes the app's call to `RepeatGuard`. */
+/** The internal options with which a layer between the app and the wallet describes the app's call. */
 export interface CallerOptions {
   /** @internal Set if the public call had no key, so that `idempotencyKey` was generated for it. */
   readonly keyless?: KeylessCall | undefined;
@@ -19,6 +19,8 @@ export interface CallerOptions {
    * its result, and passes the id to `WalletInternals.acknowledge`.
    */
   readonly acknowledgesLater?: ((id: string) => void) | undefined;
+  /** @internal Skips `requireCompleteKey`, because the layer has checked the key, repeats a saved call, or is the wallet service. */
+  readonly acceptsAnyKey?: boolean | undefined;
 }
 
 /** Returns a public call's options, with `keyless` set if they have no key. */

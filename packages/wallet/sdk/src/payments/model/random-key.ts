@@ -41,3 +41,10 @@ export function formatRandomKey(bytes: Uint8Array): string {
 export function isRandomKey(key: string): boolean {
   return /^(random_|generated-)[0-9a-f]{32}$/.test(key);
 }
+
+/** Returns the reason why a key must not pay, if a template built it from a missing value or an object. Orders would share it. */
+export function findKeyProblem(key: string | undefined): string | undefined {
+  return /(\b|_)undefined(\b|_)|\[object /.test(key ?? "")
+    ? 'the idempotency key contains "undefined" or "[object ", so other payments may share it: check whether it has paid, and then pass a unique key'
+    : undefined;
+}

@@ -32,6 +32,8 @@ export function walletOrderOf(
     })),
     options: {
       idempotencyKey,
+      // An earlier client's `settle` would cancel the withdrawal if its key were rejected.
+      acceptsAnyKey: true,
       memos: memosOf(memo),
       ...(fee === undefined ? {} : { fee: fee.value }),
       ...(inputs === undefined ? {} : { inputs: inputs.map(publicKeyOf) }),

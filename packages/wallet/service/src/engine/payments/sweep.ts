@@ -40,6 +40,7 @@ export function runSweep(
   signal: AbortSignal | undefined,
 ): Promise<Payment> {
   return wallet.sweep(to, {
+    acceptsAnyKey: true,
     idempotencyKey,
     tokenId,
     maxAmount,
