@@ -187,6 +187,12 @@ test("a key that has paid returns its payment and announces nothing, on any stor
   expect([messenger.list("payment").length, await readTotal(bob)]).toEqual([1, 55n * MOB]);
 });
 
+test("a key may contain the word undefined only if its recipient's id does", async () => {
+  await expect(alice.pay("bob", "2 MOB", "gift undefined")).rejects.toThrow("other payments may share it");
+  await messenger.join("undefined");
+  expect(await alice.pay("undefined", "2 MOB", "gift undefined")).toMatchObject({ outcome: "paid" });
+});
+
 test("a key that has paid returns its payment after the payee has replaced their wallet", async () => {
   const paid = await alice.pay("bob", "2 MOB", "gift bob");
   const replacement = await messenger.open("bob", { seed: "new phone" });

@@ -250,14 +250,31 @@ test("a call that fails without paying leaves the earlier payments listed", asyn
   expect(await readEarlierId(second.pay(order))).toBe(payment.id);
 });
 
-test("a failed call for a payment that is already paid rejects later ones", async () => {
+test("a paid payment whose later call failed keeps rejecting, even after approved repeats", async () => {
   await using wallet = await open();
   const payment = await wallet.pay(order, QUICKLY);
   await payment.confirmed(QUICKLY);
+  await expect(wallet.pay({ ...order, amount: 1n }, { idempotencyKey: payment.id })).rejects.toThrow();
+  for (const idempotencyKey of ["second", "third"]) {
+    const approved = await wallet.pay(order, { ...QUICKLY, idempotencyKey, keyless: { isApproved: true } });
+    await approved.confirmed(QUICKLY);
+  }
   leaveRecentPast();
-  const resumed = wallet.pay(order, { idempotencyKey: payment.id, signal: AbortSignal.abort() });
-  await expect(resumed).rejects.toThrow();
   expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
+});
+
+test("a wallet object's latest paid payment stays listed when its earlier ones are removed", async () => {
+  await using first = await open();
+  await (await first.pay(order, QUICKLY)).confirmed(QUICKLY);
+  const latest = await first.pay(order, QUICKLY);
+  await latest.confirmed(QUICKLY);
+  ledger.fate = "forgotten";
+  await first.pay(order, QUICKLY);
+  await first.close();
+  for (let block = 0; block < 51; block++) ledger.fund(shop, [1n]);
+
+  await using second = await open();
+  expect(await readEarlierId(second.pay(order))).toBe(latest.id);
 });
 
 test("a running call that has stored its transaction does not reject its wallet's next one", async () => {
@@ -281,4 +298,15 @@ test("a keyless call that its layer repeats is not rejected by a later payment",
   await using second = await open();
   expect((await second.pay(order, options)).id).toBe("generated");
   expect(listTransactions(ledger)).toHaveLength(2);
+});
+
+test("another request id, or a sweep to another recipient, is not a repeat", async () => {
+  await using first = await open();
+  await using second = await open();
+  await (await first.pay({ ...order, paymentRequestId: 7n }, QUICKLY)).confirmed(QUICKLY);
+  await (await second.pay({ ...order, paymentRequestId: 8n }, QUICKLY)).confirmed(QUICKLY);
+  await (await first.sweep(shop, QUICKLY)).confirmed(QUICKLY);
+  ledger.fund(alice.defaultSubaddress, [MOB]);
+  await second.sweep(AccountKey.random().defaultSubaddress, QUICKLY);
+  expect(listTransactions(ledger)).toHaveLength(4);
 });
