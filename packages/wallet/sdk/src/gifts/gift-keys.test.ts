@@ -7,6 +7,7 @@ import { LocalRingSigner, signUnsignedTx, syncTxos } from "@mobilecoin-ts/transa
 import { f, message } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
 import { encodeEntries } from "../account/archive/history-chunk.ts";
+import { findUnclaimedForm } from "../account/outputs/hashed-gift.ts";
 import { ownedCodec } from "../account/outputs/output-record.ts";
 import { isGift } from "../account/outputs/wallet-tx-out.ts";
 import { decodeStoredState, EMPTY_STATE, joinPieces, StateEncoder } from "../account/state/stored-state.ts";
@@ -15,6 +16,8 @@ import { formatRandomKey } from "../payments/model/random-key.ts";
 import type { TransactionSigner } from "../signing/transaction-signer.ts";
 import { formatViewKeys, GIFT_WARNINGS, parseViewKeys } from "../signing/view-keys.ts";
 import { memoryStore } from "../store/memory-store.ts";
+import { FogOutputs } from "../sync/fog/fog-outputs.ts";
+import { outputTo } from "../testing/forgery.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
@@ -176,6 +179,15 @@ describe("the stored form of a gift", () => {
       expect(Point.tryDecode(record.output.txOut.publicKey)).toBeUndefined();
     }
     expect(new WalletState(alice, [], undefined, state.store()).outputs).toEqual(state.outputs);
+
+    // A recovery scan of release 0.11 does not recognize the record, and adds the output as unclaimed.
+    const copy = findUnclaimedForm(view, gift, GIFT_CODE_SUBADDRESS)!;
+    const { publicKey } = outputTo(alice.defaultSubaddress, 1n);
+    const other = { ...copy, blockIndex: 9n, txOut: { ...copy.txOut, publicKey } };
+    const stored = { ...decodeStoredState(view, state.store()), unclaimed: [copy, other] };
+    const upgraded = new FogOutputs(view, stored, 0n);
+    await upgraded.dropGiftCopies();
+    expect([upgraded.listUnclaimed(), upgraded.maySpendIn(4n)]).toEqual([[other], false]);
   });
 
   test("is unclaimed while the gift's spend check is pending", async () => {

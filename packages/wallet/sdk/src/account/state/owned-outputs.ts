@@ -88,6 +88,7 @@ export abstract class OwnedOutputs {
   readonly #watchers = new Set<(output: AccountOutput) => void>();
   readonly #removalWatchers = new Set<() => void>();
   #revision = 0;
+  #hasDroppedCopies = false;
   #captured: (() => readonly WalletTxOut[]) | undefined;
 
   /** Restores everything in `stored` except `unclaimed`, which the subclass adds. */
@@ -323,6 +324,22 @@ export abstract class OwnedOutputs {
     }
   }
 
+  /**
+   * @internal Removes the unclaimed copies of spent gifts. An earlier release does not recognize a spent gift's record,
+   * so its recovery scan stores the output again. Only the first call does anything. Throws the store's errors.
+   */
+  async dropGiftCopies(): Promise<void> {
+    if (this.#hasDroppedCopies) return;
+    const publicKeys = this.listUnclaimed().map(({ txOut }) => txOut.publicKey);
+    await this.load(publicKeys);
+    for (const publicKey of publicKeys) {
+      if (this.findByPublicKey(publicKey) === undefined) continue;
+      this.#markOwned(bytesToHex(publicKey));
+      this.revise();
+    }
+    this.#hasDroppedCopies = true;
+  }
+
   /** @internal The subaddresses that have received change, but that Fog is not queried for. */
   get unqueried(): readonly bigint[] {
     return [];
@@ -482,8 +499,7 @@ export abstract class OwnedOutputs {
     const output: WalletTxOut = needsFlag ? { ...owned, hasHashedKey: true } : owned;
     const keyImage = bytesToHex(output.keyImage);
     const publicKey = bytesToHex(output.txOut.publicKey);
-    this.#unclaimed.delete(publicKey);
-    if (this.#untracked.delete(publicKey)) this.#firstUntracked = undefined;
+    this.#markOwned(publicKey);
     this.#tokenIds.add(output.amount.tokenId);
     this.#noteChange(output);
     this.#noteGift(output);
@@ -498,6 +514,11 @@ export abstract class OwnedOutputs {
     this.#captured = undefined;
     this.revise();
     this.#notify({ state: "owned", output });
+  }
+
+  #markOwned(publicKey: string): void {
+    this.#unclaimed.delete(publicKey);
+    if (this.#untracked.delete(publicKey)) this.#firstUntracked = undefined;
   }
 
   #putUntracked(known: AccountOutput): void {
