@@ -102,6 +102,12 @@ describe("a gift without a hashed key", () => {
     ["replaces one with redirected change", [100], [...funding, createOutput(alice.defaultSubaddress, 50n)]],
     ["replaces one with untracked change", [100], [...funding, createOutput(untracked, 0n)]],
     ["replaces one with a malformed memo", [100], [...funding, createChange(50n, createDestinationMemo(0n))]],
+    [
+      "replaces one with an unknown memo",
+      [100],
+      [...funding, createOutput(changeAddress, 50n, { memo: new Uint8Array(66).fill(255) })],
+    ],
+    ["has a memo that refers to income", [100], [income, createChange(92n, createFundingMemo(income, 1n))]],
     ["replaces a swap", [100], [...funding, createOutput(changeAddress, 50n, { tokenId: 1n })]],
     ["replaces a swap with memos", [100], [...funding, createChange(50n, createDestinationMemo(1n), 1n)]],
     ["replaces another gift's claim", ["gift"], funding],
@@ -124,6 +130,18 @@ test("a planted output has no code", async () => {
   expect(wallet.snapshot.unspent).toHaveLength(2);
   for (const { txOut } of wallet.snapshot.unspent)
     expect(await wallet[INTERNALS].findSyncedGift(txOut.publicKey)).toBeUndefined();
+});
+
+test("a hashed gift needs no evidence, and its change has no code", async () => {
+  const ledger = createLedger();
+  const append = ledger.append.bind(ledger);
+  ledger.append = (outputs, keyImages) => append([...outputs, createOutput(changeAddress, 5n)], keyImages);
+  await using wallet = await walletOf(alice, ledger);
+  const { code } = await wallet.gifts.create(MOB);
+  const change = wallet.snapshot.unspent.find(({ memo }) => memo?.kind === "giftCodeFunding")!;
+  expect(await wallet[INTERNALS].findSyncedGift(change.txOut.publicKey)).toBeUndefined();
+  await using restored = await walletOf(alice, ledger);
+  expect((await restored.gifts.list()).map((gift) => gift.code)).toEqual([code]);
 });
 
 test.each(["history", "none"] as const)(
@@ -150,6 +168,7 @@ test.each(["history", "none"] as const)(
 
 test.each([
   ["its own transaction", { attemptId: "landed" }, "fundGift", true],
+  ["a transaction that another one replaced", { attemptId: "other" }, "fundGift", false],
   ["only a lock", { attemptId: undefined }, "fundGift", false],
   ["a transaction that has not landed", undefined, "fundGift", false],
   ["an ordinary payment", { attemptId: "landed" }, "pay", false],
@@ -171,7 +190,7 @@ test.each([
   const stored = newRecord({ id, terms }, 0n);
   const verdict = { failures: new Map(), ...(paid && { paid: { ...paid, blockIndex: 2n, outputs: [] } }) };
   const record = transition(
-    { ...stored, terms, attempts: [attempt] },
+    { ...stored, terms, attempts: [attempt, { ...attempt, id: "other" }] },
     { type: "observed", terms, verdict, canRebuild: false },
   );
   ledger.fund(giftAddress, [MOB]);

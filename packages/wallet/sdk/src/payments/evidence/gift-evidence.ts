@@ -70,7 +70,7 @@ async function isPaidForInBlock(owned: OwnedView, gift: UnverifiedTxOut): Promis
 
 /** Returns whether a change output's memo states that its transaction funded this gift. */
 function isFundedBy(gift: UnverifiedTxOut, { memo }: UnverifiedTxOut): boolean {
-  if (!isGift(gift) || memo?.kind !== "giftCodeFunding" || memo.fee === 0n) return false;
+  if (!isGift(gift) || memo?.kind !== "giftCodeFunding") return false;
   return equalBytes(memo.giftCodeHash, giftCodeShortHash(gift.txOut.publicKey));
 }
 
