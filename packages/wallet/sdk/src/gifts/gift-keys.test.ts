@@ -6,7 +6,7 @@ import { findGiftKey } from "@mobilecoin-ts/transaction/internal";
 import { LocalRingSigner, signUnsignedTx, syncTxos } from "@mobilecoin-ts/transaction/offline";
 import { f, message } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
-import { encodeEntries } from "../account/archive/history-chunk.ts";
+import { decodeEntries, encodeEntries } from "../account/archive/history-chunk.ts";
 import { findUnclaimedForm } from "../account/outputs/hashed-gift.ts";
 import { ownedCodec } from "../account/outputs/output-record.ts";
 import { isGift } from "../account/outputs/wallet-tx-out.ts";
@@ -177,7 +177,11 @@ describe("the stored form of a gift", () => {
       const record = spent.find(({ keyImage }) => equalBytes(keyImage, gift.keyImage))!;
       expect(record.subaddressIndex).toBe(CHANGE_SUBADDRESS);
       expect(Point.tryDecode(record.output.txOut.publicKey)).toBeUndefined();
+      const { targetKey } = gift.txOut;
+      expect(record.output.txOut.targetKey).toEqual(targetKey.with(31, targetKey[31]! | 0x80));
     }
+    // A paged history encodes the entries that it has decoded, so they must keep `hasHashedKey`.
+    expect(decodeEntries(encodeEntries({ spent: [gift], locks: [] })).spent).toEqual([gift]);
     expect(new WalletState(alice, [], undefined, state.store()).outputs).toEqual(state.outputs);
 
     // A recovery scan of release 0.11 does not recognize the record, and adds the output as unclaimed.

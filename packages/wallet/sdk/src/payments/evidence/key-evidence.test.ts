@@ -126,6 +126,7 @@ test.each<[string, () => TxOut[], Scenario, string]>([
   ["unhashed gift with a MAC, after unscanned blocks", () => [lock(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
   ["unhashed gift without a MAC, after unscanned blocks", () => [lockWithoutMac(gift), ...legs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
   ["unhashed gift without a stamp, after unscanned blocks", () => [change(giftMemo), ...legacyLegs(gift)], { payment: gift, firstBlock: 1n }, "contested, generation 0"],
+  ["unhashed gift in an unscanned block", () => [lock(gift), ...legs(gift)], { payment: gift, firstBlock: 3n, probes: true }, "contested, generation 0"],
   ["key that funded a gift", () => [change(giftMemo)], { spends: "own" }, "reused, generation 0"],
   ["claim", () => [lock(claim), ...legs(claim)], claimed, "proceeds 8"],
   ["claim of an unspent gift", () => [lock(claim), ...legs(claim)], { payment: claim, spends: "own" }, "generation 1"],
