@@ -95,15 +95,48 @@ export function createActions(
     },
 
     async request(...args) {
-      const [{ to, amount, note: text, expiresAt: expiry }] = checkCall("conversation.request", args);
+      const [{ to, amount, note: text, expiresAt: expiry, idempotencyKey }] = checkCall(
+        "conversation.request",
+        args,
+      );
+      if (findKeyProblem(to) === undefined) requireCompleteKey(idempotencyKey);
       const note = text ?? "";
       const toAddress = (await readMember(to, note))?.from.code;
+      let request = await wallet.paymentRequest({ amount, note });
+      let keyHash: string | undefined;
+      if (idempotencyKey !== undefined) {
+        if (idempotencyKey === "") throw invalid("expected `idempotencyKey` to have at least one character");
+        const keyed = await wallet[INTERNALS].chats.identifyRequest(
+          identity,
+          idempotencyKey,
+          to,
+          request.code,
+        );
+        const sentIds = facts.messages.listRequestIds(keyed.keyHash);
+        if (sentIds.includes(keyed.id)) return keyed.id;
+        if (sentIds.length > 0)
+          throw new SdkError(
+            "IdempotencyKeyReused",
+            "this idempotency key has already requested another amount, or from another user; use a new key for a new request",
+          );
+        request = await wallet.paymentRequest({ amount, note, id: keyed.id });
+        keyHash = keyed.keyHash;
+      }
+
       const expiresAt = expiry === undefined ? undefined : Number(expiry);
       // A time in seconds would be in 1970.
       if (expiresAt !== undefined && !(Number.isSafeInteger(expiresAt) && expiresAt > Date.now()))
         throw invalid("expected `expiresAt` to be a future time, as a Date or in Unix milliseconds");
-      const { id, code } = await wallet.paymentRequest({ amount, note });
-      await write({ kind: "request", time: chat.readTime(), to, toAddress, content: code, expiresAt });
+      const { id, code } = request;
+      await write({
+        kind: "request",
+        time: chat.readTime(),
+        to,
+        toAddress,
+        content: code,
+        expiresAt,
+        keyHash,
+      });
       return id;
     },
 

@@ -53,6 +53,12 @@ function findTopic(message: ReadMessage): string | undefined {
   return requestId === undefined ? undefined : name("claim", author, toAddress.hash, requestId);
 }
 
+/** Returns the topic under which a repeated call finds the request of its idempotency key. */
+function findKeyTopic(message: ReadMessage): string | undefined {
+  if (message.kind !== "request" || message.keyHash === undefined) return undefined;
+  return name("key", message.author, message.keyHash);
+}
+
 function isSameInput(a: ChatMessage, b: ChatMessage): boolean {
   return a.text === b.text && a.author === b.author && a.address === b.address;
 }
@@ -109,7 +115,7 @@ export class MessageIndex {
     else this.#entries.delete(input.id);
 
     const bubble = nameBubble(entry);
-    for (const topic of [bubble, findTopic(message)])
+    for (const topic of [bubble, findTopic(message), findKeyTopic(message)])
       if (topic !== undefined) this.#lists[change](topic, entry);
     if (bubble !== undefined) this.#onBubble(bubble);
     if (message.kind === "unreadable") return;
@@ -163,6 +169,13 @@ export class MessageIndex {
   listRequests(requester: string, request: string, observer?: Observer): readonly RequestMessage[] {
     return this.#list(name("request", requester, request), observer).filter(
       (message) => message.kind === "request",
+    );
+  }
+
+  /** Returns the ids of the requests that the user has sent with an idempotency key. */
+  listRequestIds(keyHash: string): readonly bigint[] {
+    return this.#list(name("key", this.#user, keyHash), undefined).flatMap((message) =>
+      message.kind === "request" ? [message.requestId] : [],
     );
   }
 

@@ -140,6 +140,12 @@ export interface Conversation {
     readonly note?: string | undefined;
     /** The time after which the request can no longer be paid, as a `Date` or in Unix milliseconds. */
     readonly expiresAt?: Date | number | undefined;
+    /**
+     * A key that makes the call safe to repeat, such as `order ${id}`. With the same user and amount, it always yields the
+     * same request, even without the store. With another user or amount, the call rejects with `IdempotencyKeyReused` if
+     * the conversation has the first request, and otherwise sends a request with another id.
+     */
+    readonly idempotencyKey?: string | undefined;
   }) => Promise<bigint>;
 }
 

@@ -13,6 +13,7 @@ import type {
   ChatIdentity,
   Draft,
   DraftState,
+  KeyedRequest,
   LedgerChanges,
   LogPosition,
   MessageFields,
@@ -68,6 +69,15 @@ export class ChatBackend {
 
   async writeMessage(identity: ChatIdentity, fields: MessageFields): Promise<string> {
     return this.#parts.format.write(identity, fields);
+  }
+
+  async identifyRequest(
+    identity: ChatIdentity,
+    key: string,
+    to: string,
+    code: string,
+  ): Promise<KeyedRequest> {
+    return this.#parts.format.identifyRequest(identity, key, to, code);
   }
 
   /** Returns the log's changes, and whether they rely on Fog although the app has not passed `verifyBlocks: false`. */

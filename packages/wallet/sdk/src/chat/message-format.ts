@@ -19,11 +19,13 @@ import { SdkError } from "../error.ts";
 import { isOwnAddress } from "../payments/contacts.ts";
 import { deriveRequestKey } from "../payments/model/lock.ts";
 import { decodeReceipt, readReceipt } from "../payments/receipts.ts";
+import { deriveKeyedRequest } from "./keyed-request.ts";
 import { MAX_MESSAGE_LENGTH, MAX_NOTE_LENGTH, MAX_USER_LENGTH } from "./limits.ts";
 import type {
   AddressMessage,
   ChatIdentity,
   Draft,
+  KeyedRequest,
   MessageFields,
   MessageInput,
   Party,
@@ -64,9 +66,14 @@ export class MessageFormat {
 
   /** Returns a signed message. @throws SdkError `InvalidPayment` for a request that its payer would reject. */
   write(identity: ChatIdentity, fields: MessageFields): string {
-    if (fields.kind === "request" && !decodeRequest(fields.content)?.value)
-      throw new SdkError("InvalidPayment", "a request's amount must be greater than 0");
+    if (fields.kind === "request") requireAmount(fields.content);
     return this.#sign(identity, fields);
+  }
+
+  /** Returns the id under which a key requests a code's amount from a user. @throws The same error as `write`. */
+  identifyRequest(identity: ChatIdentity, key: string, to: string, code: string): KeyedRequest {
+    const { value, tokenId } = requireAmount(code);
+    return deriveKeyedRequest(this.#account, identity, key, { to, value, tokenId });
   }
 
   /** Returns the message for a payment that is in the ledger. */
@@ -192,6 +199,7 @@ export class MessageFormat {
       note: request.memo,
       expiresAt,
       key: envelope.to === user ? deriveRequestKey(this.#account, request) : undefined,
+      keyHash: typeof fields.keyHash === "string" ? fields.keyHash : undefined,
     };
   }
 
@@ -254,6 +262,12 @@ function decodeCode(text: unknown): Printable | undefined {
 function decodeRequest(text: unknown): PaymentRequest | undefined {
   const content = decodeCode(text);
   return content?.kind === "paymentRequest" ? content.request : undefined;
+}
+
+function requireAmount(code: string): PaymentRequest {
+  const request = decodeRequest(code);
+  if (!request?.value) throw new SdkError("InvalidPayment", "a request's amount must be greater than 0");
+  return request;
 }
 
 function nameRequest({ address, paymentId }: PaymentRequest): string {

@@ -78,6 +78,15 @@ export interface RequestMessage extends Authenticated, RequestTerms {
   readonly expiresAt: number | undefined;
   /** The idempotency key with which this account pays the request, if it names this user. */
   readonly key: string | undefined;
+  /** Identifies the idempotency key with which the author created the request, if any. */
+  readonly keyHash: string | undefined;
+}
+
+/** The values that an account derives from a request's idempotency key. */
+export interface KeyedRequest {
+  readonly id: bigint;
+  /** A hash of the key without the terms, in hex. */
+  readonly keyHash: string;
 }
 
 export interface EndMessage extends Authenticated, Pick<RequestTerms, "name"> {
@@ -102,6 +111,7 @@ export type MessageFields = { readonly time: number } & (
       readonly toAddress: string | undefined;
       readonly content: string;
       readonly expiresAt: number | undefined;
+      readonly keyHash?: string | undefined;
     }
   | { readonly kind: "decline" | "withdraw"; readonly content: string }
 );

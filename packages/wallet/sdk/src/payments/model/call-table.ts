@@ -191,7 +191,7 @@ export const CALLS = {
     payment: record({ ...CHAT_FIELDS, idempotencyKey: KEY }, { required: ["to", "amount"] }),
   },
   "conversation.request": {
-    request: record({ ...CHAT_FIELDS, expiresAt: TIME }, { required: ["to", "amount"] }),
+    request: record({ ...CHAT_FIELDS, expiresAt: TIME, idempotencyKey: KEY }, { required: ["to", "amount"] }),
   },
 } satisfies Record<string, Call>;
 

@@ -102,7 +102,7 @@ const REJECTED: readonly (readonly [CallName, readonly unknown[], string])[] = [
   ["swaps.offer", ["1 MOB", "1 eUSD", { partial: { minFill: 1n, maxFill: 2n } }], "`maxFill`"],
   ["swaps.offer", ["1 MOB", "1 eUSD", { payTo: to }], "a PublicAddress"],
   ["swaps.accept", [{ bytes, fill: "1 MOB" }], "`fill` in `offer`"],
-  ["conversation.request", [{ ...order, ...key }], "`idempotencyKey`"],
+  ["conversation.request", [{ ...order, id: 1n }], "`id`"],
   ["conversation.request", [{ ...order, expiresAt: "2030" }], "`request.expiresAt`"],
 ];
 

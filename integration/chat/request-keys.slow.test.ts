@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { KINDS, Messenger, mob } from "./messenger.ts";
+
+const order = { to: "alice", amount: "2 MOB", idempotencyKey: "order 1" };
+
+test.each(KINDS)("a key yields one request, even without the store or the messages (%s)", async (kind) => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const shop = await messenger.join("shop", { kind });
+  const id = await (await shop.read()).request({ ...order, note: "first" });
+  expect(await (await shop.read()).request({ ...order, expiresAt: 1 })).toBe(id);
+  expect(messenger.list("request")).toHaveLength(1);
+
+  const restored = await messenger.open("shop");
+  const empty = await restored.read([]);
+  expect(await empty.request({ ...order, amount: mob(2n), note: "second" })).toBe(id);
+  const bubbles = await alice.listBubbles();
+  expect(bubbles).toMatchObject([{ requestId: id, note: "first", status: "open" }]);
+
+  await (await bubbles[0]!.actions.review!()).confirm();
+  expect(await empty.request(order)).toBe(id);
+  expect(await alice.listStatuses()).toEqual(["paid", "paid"]);
+  expect(JSON.stringify(messenger.messages)).not.toContain(order.idempotencyKey);
+});
+
+test("a key with other terms is rejected, or yields a request that the first one's payment does not pay", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const shop = await messenger.join("shop");
+  const ids = [await (await shop.read()).request(order)];
+  await (await (await alice.listBubbles())[0]!.actions.review!()).confirm();
+
+  for (const terms of [{ amount: "1 MOB" }, { amount: { ...mob(2n), tokenId: 1n } }, { to: "bob" }]) {
+    const changed = { ...order, ...terms };
+    await expect((await shop.read()).request(changed)).rejects.toMatchObject({
+      code: "IdempotencyKeyReused",
+    });
+    ids.push(await (await shop.read([])).request(changed));
+  }
+  expect(new Set(ids).size).toBe(4);
+  const requests = (await shop.listBubbles()).filter(({ kind }) => kind === "request");
+  expect(requests.map(({ status }) => status)).toEqual(["paid", "open", "open", "open"]);
+});
+
+test("a request's id depends on the key, the account and the user", async () => {
+  const messenger = new Messenger();
+  const request = async (user: string, seed: string, idempotencyKey: string) =>
+    (await (await messenger.open(user, { seed })).read()).request({ ...order, idempotencyKey });
+  const ids = [
+    await request("shop", "shop", "order 1"),
+    await request("shop", "shop", "order 2"),
+    await request("shop", "another wallet", "order 1"),
+    await request("another id", "shop", "order 1"),
+  ];
+  expect(new Set(ids).size).toBe(4);
+  for (const key of ["", `order ${undefined}`])
+    await expect(request("shop", "shop", key)).rejects.toMatchObject({ code: "InvalidPayment" });
+});
