@@ -70,7 +70,7 @@ test("old messages become bubbles, and a request that was paid before the migrat
   expect(own.bubbles.map(({ status }) => status)).toEqual(["paid", "unverified"]);
 });
 
-test("a former address still counts for the books, and only the profile's address is paid", async () => {
+test("a former address's payment is listed as unproven, and only the profile's address is paid", async () => {
   const { open, startChat, bot, ann } = await setUp();
   await pay(ann, { to: bot.address, amount: "1 MOB" });
   const newWallet = await open("ann's new wallet");
@@ -80,7 +80,10 @@ test("a former address still counts for the books, and only the profile's addres
     wrap("ann", newWallet, "profile", { kind: "address" }),
     wrap("ann", ann, "former profile", { kind: "address", time: 0 }),
   ]);
-  expect(room.received.map(({ from, amount }) => [from, amount.value])).toEqual([["ann", MOB]]);
+  expect(room).toMatchObject({
+    received: [],
+    unattributed: [{ reason: "unproven", candidates: ["ann"], amount: { value: MOB } }],
+  });
   const review = await room.review({ to: "ann", amount: "2 MOB" });
   await review.confirm();
   expect((await newWallet.sync()).amounts().total.value).toBe(302n * MOB);

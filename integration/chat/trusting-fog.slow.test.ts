@@ -43,6 +43,7 @@ test.each(KINDS)(
     const ledger = await MemoryFogNetwork.create();
     const room = await readRoom(kind, ledger.fog);
     expect(() => room.received).toThrow(/`verifyBlocks: true`.*`verifyBlocks: false`/);
+    expect(() => room.unattributed).toThrow("cannot read `unattributed`");
     expect(inspect(room, { showHidden: true })).toContain("payees");
     expect(JSON.parse(JSON.stringify(room))).toEqual({ bubbles: [], payees: [], isAddressShared: false });
     expect({ ...room }).not.toHaveProperty("received");

@@ -1,10 +1,11 @@
 /** Keeps one conversation's results, and recomputes only those whose facts have changed. */
 
+import { type BookEntry, Books, listAddressEntries, listRequestEntries } from "./books.ts";
 import { type BubbleActions, type Drawn, drawDraft, drawMessage } from "./bubbles.ts";
 import type { LedgerView } from "./ledger-view.ts";
 import { MessageIndex } from "./message-index.ts";
 import type { Outbox } from "./outbox.ts";
-import { type Facts, listReceived } from "./rules.ts";
+import type { Facts } from "./rules.ts";
 import { compare, name, type Observer } from "./topics.ts";
 import type { Bubble, Conversation } from "./types.ts";
 
@@ -33,21 +34,30 @@ export class ConversationState {
   readonly #parts = new Map<string, Part>();
   readonly #outdated = new Set<Part>();
   readonly #drawn = new Map<string, Drawn>();
+  readonly #books = new Books();
   /** The observers of the requests that each key pays. */
   readonly #keyObservers = new Map<string, Set<Observer>>();
   #result: Conversation;
-  /** The last result that the app was given without `received`, so that an unchanged result is the same object. */
+  /** The last result that the app was given without its books, so that an unchanged result is the same object. */
   #guarded: { readonly source: Conversation; readonly result: Conversation } | undefined;
   #haveBubblesChanged = false;
 
   constructor(options: StateOptions) {
     const { user, ledger } = options;
     this.#options = options;
-    this.facts = { user, ledger, messages: new MessageIndex(user, (id) => this.#markMessage(id)) };
+    const messages = new MessageIndex(user, {
+      onBubble: (id) => this.#markMessage(id),
+      onAddress: (hash) =>
+        this.#markBooks(name("paid by", hash), (observer) => listAddressEntries(this.facts, hash, observer)),
+      onRequest: (id) =>
+        this.#markBooks(name("paid for", id), async (observer) =>
+          listRequestEntries(this.facts, id, observer),
+        ),
+    });
+    this.facts = { user, ledger, messages };
     this.#actions = options.createActions(this.facts);
     const { review, request } = this.#actions;
-    this.#result = { bubbles: [], received: [], payees: [], isAddressShared: false, review, request };
-    this.#mark("received", (observer) => this.#updateReceived(observer));
+    this.#result = { bubbles: [], ...this.#books.lists, payees: [], isAddressShared: false, review, request };
     this.#mark("payees", async (observer) => this.#updatePayees(observer));
     for (const key of options.outbox.listKeys(options.id)) this.markDraft(key);
   }
@@ -61,9 +71,12 @@ export class ConversationState {
       this.#result = { ...this.#result, bubbles: sorted.map(({ bubble }) => bubble) };
       this.#haveBubblesChanged = false;
     }
+    const { received, unattributed } = this.#books.lists;
+    if (received !== this.#result.received || unattributed !== this.#result.unattributed)
+      this.#result = { ...this.#result, received, unattributed };
     if (!this.#options.ledger.trustsFogByDefault) return this.#result;
     if (this.#guarded?.source !== this.#result)
-      this.#guarded = { source: this.#result, result: guardReceived(this.#result) };
+      this.#guarded = { source: this.#result, result: guardBooks(this.#result) };
     return this.#guarded.result;
   }
 
@@ -114,6 +127,10 @@ export class ConversationState {
     });
   }
 
+  #markBooks(section: string, list: (observer: Observer) => Promise<readonly BookEntry[]>): void {
+    this.#mark(section, async (observer) => this.#books.replace(section, await list(observer)));
+  }
+
   #mark(id: string, update: (observer: Observer) => Promise<boolean>): void {
     const part: Part = this.#parts.get(id) ?? {
       observer: () => {
@@ -124,16 +141,6 @@ export class ConversationState {
     };
     this.#parts.set(id, part);
     part.observer();
-  }
-
-  async #updateReceived(observer: Observer): Promise<boolean> {
-    const received = await listReceived(this.facts, observer);
-    const known = this.#result.received;
-    const isSame = ({ id, from }: (typeof known)[number], i: number) =>
-      id === known[i]?.id && from === known[i].from;
-    if (received.length === known.length && received.every(isSame)) return false;
-    this.#result = { ...this.#result, received };
-    return true;
   }
 
   #updatePayees(observer: Observer): boolean {
@@ -151,17 +158,21 @@ export class ConversationState {
   }
 }
 
-/** Returns a copy whose `received` throws. It is not enumerable, so logs, copies and comparisons omit it. */
-function guardReceived(conversation: Conversation): Conversation {
-  return Object.defineProperty({ ...conversation }, "received", {
+/** Returns a copy whose `received` and `unattributed` throw. They are not enumerable, so logs, copies and comparisons omit them. */
+function guardBooks(conversation: Conversation): Conversation {
+  const guard = (list: string) => ({
     enumerable: false,
     get() {
       throw new TypeError(
-        "cannot read `received`, because this wallet trusts Fog, which can invent a payment; on a server, pass " +
+        `cannot read \`${list}\`, because this wallet trusts Fog, which can invent a payment; on a server, pass ` +
           "`verifyBlocks: true` to openWallet, or pass `verifyBlocks: false` to accept that risk",
       );
     },
   });
+  return Object.defineProperties(
+    { ...conversation },
+    { received: guard("received"), unattributed: guard("unattributed") },
+  );
 }
 
 function isSameBubble(a: Bubble | undefined, b: Bubble | undefined): boolean {

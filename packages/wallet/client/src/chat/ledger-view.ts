@@ -54,6 +54,8 @@ export class LedgerView {
         this.#received.add(name("output", entry.id), entry);
         this.#received.add(name("sender", entry.sender), entry);
         if (entry.requestId) this.#received.add(name("request", entry.sender, entry.requestId), entry);
+        if (entry.requestId && !entry.isOwnTransfer)
+          this.#received.add(name("paid for", entry.requestId), entry);
       } else {
         this.#sent.add(name("block", entry.payee, entry.blockIndex), entry);
         if (entry.requestId) this.#sent.add(name("request", entry.payee, entry.requestId), entry);
@@ -89,6 +91,11 @@ export class LedgerView {
   /** Returns the account's payments to an address, either in one block or for one request. */
   listSent(payee: Party, by: "block" | "request", id: bigint, observer: Observer): readonly SentEntry[] {
     return this.#sent.list(name(by, payee.hash, id), observer);
+  }
+
+  /** Returns the outputs from other accounts that carry a request's id. Their senders are not verified. */
+  listPaidFor(requestId: bigint, observer: Observer): readonly ReceivedEntry[] {
+    return this.#received.list(name("paid for", requestId), observer);
   }
 
   /** Returns the outputs that the owner of an address has paid, optionally only for one request. */

@@ -22,6 +22,22 @@ export interface Claim {
   readonly isSigned: boolean;
 }
 
+/** A member's claim, with the number of messages that show it. */
+interface Holder extends Claim {
+  readonly member: string;
+  count: number;
+}
+
+/** The callbacks that report what an added or removed message affects. */
+interface IndexListener {
+  /** Called with a bubble's id whenever it gains or loses a message. */
+  readonly onBubble: (id: string) => void;
+  /** Called with an address's hash whenever a member gains or loses a claim to it. */
+  readonly onAddress: (hash: string) => void;
+  /** Called with a request's id whenever the user's copy of that request is added or removed. */
+  readonly onRequest: (requestId: bigint) => void;
+}
+
 /** The number of messages in one call to the wallet, which does nothing else during that call. */
 const BATCH_SIZE = 200;
 
@@ -65,18 +81,19 @@ function isSameInput(a: ChatMessage, b: ChatMessage): boolean {
 
 export class MessageIndex {
   readonly #user: string;
-  readonly #onBubble: (id: string) => void;
+  readonly #listener: IndexListener;
   /** The entries by message id. A messenger can deliver several versions of one message. */
   readonly #entries = new Map<string, readonly Entry[]>();
   readonly #lists = new TopicLists<Entry>();
   readonly #topics = new Topics();
   /** Each member's addresses, with the number of messages that show them with and without a proof. */
-  readonly #addresses = new Map<string, Map<string, Claim & { count: number }>>();
+  readonly #addresses = new Map<string, Map<string, Holder>>();
+  /** The claims by address hash. */
+  readonly #holders = new TopicLists<Holder>();
 
-  /** @param onBubble Called with a bubble's id whenever it gains or loses a message. */
-  constructor(user: string, onBubble: (id: string) => void) {
+  constructor(user: string, listener: IndexListener) {
     this.#user = user;
-    this.#onBubble = onBubble;
+    this.#listener = listener;
   }
 
   /** Replaces the set of messages. Only new ones are passed to `read`. If it fails, the set is unchanged. */
@@ -117,8 +134,12 @@ export class MessageIndex {
     const bubble = nameBubble(entry);
     for (const topic of [bubble, findTopic(message), findKeyTopic(message)])
       if (topic !== undefined) this.#lists[change](topic, entry);
-    if (bubble !== undefined) this.#onBubble(bubble);
+    if (bubble !== undefined) this.#listener.onBubble(bubble);
     if (message.kind === "unreadable") return;
+    if (message.kind === "request" && message.author === this.#user) {
+      this.#lists[change](name("own request", message.requestId), entry);
+      this.#listener.onRequest(message.requestId);
+    }
 
     const step = change === "add" ? 1 : -1;
     this.#countAddress(message.author, { party: message.from, isSigned: message.isSigned }, step);
@@ -128,9 +149,9 @@ export class MessageIndex {
   }
 
   #countAddress(member: string, claim: Claim, step: number): void {
-    const addresses = this.#addresses.get(member) ?? new Map<string, Claim & { count: number }>();
+    const addresses = this.#addresses.get(member) ?? new Map<string, Holder>();
     const id = `${claim.party.hash} ${claim.isSigned}`;
-    const known = addresses.get(id) ?? { ...claim, count: 0 };
+    const known = addresses.get(id) ?? { ...claim, member, count: 0 };
     known.count += step;
     if (known.count > 0) addresses.set(id, known);
     else addresses.delete(id);
@@ -139,6 +160,8 @@ export class MessageIndex {
     if (known.count !== (step > 0 ? 1 : 0)) return;
     this.#topics.fire(name("addresses", member));
     this.#topics.fire("members");
+    this.#holders[step > 0 ? "add" : "remove"](claim.party.hash, known);
+    this.#listener.onAddress(claim.party.hash);
   }
 
   listCopies(bubble: string, observer?: Observer): readonly Entry[] {
@@ -155,6 +178,17 @@ export class MessageIndex {
   listAddresses(member: string, observer?: Observer): readonly Claim[] {
     this.#topics.observe(name("addresses", member), observer);
     return [...(this.#addresses.get(member)?.values() ?? [])];
+  }
+
+  /** Returns the claims to the address with this hash. A member may appear both with and without a proof. */
+  listHolders(hash: string, observer?: Observer): readonly Readonly<Holder>[] {
+    return this.#holders.list(hash, observer);
+  }
+
+  /** Returns the members to whom the user has sent a request with this id, in a fixed order. */
+  listAskedMembers(requestId: bigint, observer: Observer): readonly string[] {
+    const copies = this.#list(name("own request", requestId), observer);
+    return [...new Set(copies.flatMap((copy) => (copy.kind === "request" ? [copy.to] : [])))].sort(compare);
   }
 
   /** Returns a member's latest address message, which decides where to pay. */

@@ -3,8 +3,8 @@ import type { Draft, LedgerEntry, PaymentMessage, RequestMessage } from "@mobile
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import type { LedgerView } from "./ledger-view.ts";
 import type { MessageIndex } from "./message-index.ts";
-import { compare, type Observer } from "./topics.ts";
-import type { Bubble, Conversation } from "./types.ts";
+import type { Observer } from "./topics.ts";
+import type { Bubble } from "./types.ts";
 
 export interface Facts {
   readonly user: string;
@@ -141,22 +141,4 @@ export function findObstacle(
   if (loaded === undefined) return "missing";
   if (messages.listClaims(user, loaded, observer).some(({ from }) => !from.isOwn)) return "otherWallet";
   return findRequestEnd(facts, to, user, request.name, observer);
-}
-
-/** Returns the members' payments. If several members claim one address, a proof wins, and then the first id in sorted order. */
-export async function listReceived(
-  { user, messages, ledger }: Facts,
-  observer: Observer,
-): Promise<Conversation["received"]> {
-  const received = new Map<string, Conversation["received"][number]>();
-  const claims = messages
-    .listMembers(observer)
-    .filter((member) => member !== user)
-    .flatMap((from) => messages.listAddresses(from, observer).map((claim) => ({ ...claim, from })))
-    .sort((a, b) => Number(b.isSigned) - Number(a.isSigned));
-  for (const { party, from } of claims) {
-    for (const { id, amount, blockIndex, time, requestId } of await ledger.listPaidBy(party, observer))
-      if (!received.has(id)) received.set(id, { id, from, amount, blockIndex, time, requestId });
-  }
-  return [...received.values()].sort((a, b) => compare(a.blockIndex, b.blockIndex) || compare(a.id, b.id));
 }

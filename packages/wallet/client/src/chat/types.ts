@@ -92,8 +92,10 @@ export interface Conversation {
   /** The payments and requests, in the order in which they were written. An unchanged bubble is the same object. */
   readonly bubbles: readonly Bubble[];
   /**
-   * Each output that a member has paid to this wallet from a proven address, oldest first. It needs no payment message, so
-   * keep books from this list. A member's payments appear in every conversation with that member, so credit each `id` once.
+   * Each output that a member has paid to this wallet, oldest first. Keep books from this list. The member is the only one who
+   * has proved the sender's address or, if several have, the only one of them whose message announces the payment.
+   *
+   * Credit each `id` once: a payment can appear in several conversations, and a later message can move it to or from `unattributed`.
    *
    * Fog can invent a payment. If the wallet trusts Fog and was not opened with `verifyBlocks: false`, reading this property
    * throws a `TypeError`, and a copy of the conversation omits it. On a server, pass `verifyBlocks: true` to `openWallet`.
@@ -103,6 +105,32 @@ export interface Conversation {
     readonly id: string;
     /** The id of the user who paid. */
     readonly from: string;
+    /** The amount of the output in the ledger. */
+    readonly amount: Amount;
+    /** The index of the block that contains the output. */
+    readonly blockIndex: bigint;
+    /** The time of that block in Unix seconds, if known. */
+    readonly time: bigint | undefined;
+    /** The request id in the payment's memo, if any. The payer chooses it, so compare the amount too. */
+    readonly requestId: bigint | undefined;
+  }[];
+  /**
+   * The conversation's other payments to this wallet, oldest first, for which the chat cannot determine whom to credit. Another
+   * conversation may list one in `received`, so skip the ids that you have credited. Like `received`, it throws if the wallet trusts Fog.
+   */
+  readonly unattributed: readonly {
+    /** The output's public key in hex, as in `received`. */
+    readonly id: string;
+    /**
+     * The reason why the payment is not in `received`.
+     *
+     * - `disputed`: several members have proved the sender's address, and none or several of them have announced the payment.
+     * - `unproven`: a member has the sender's address, but no message in the conversation proves it.
+     * - `request`: the payment carries the id of one of the user's requests, but is not from another member's address.
+     */
+    readonly reason: "disputed" | "unproven" | "request";
+    /** The sorted ids of the members who have the address or, for the reason `request`, who were asked to pay. */
+    readonly candidates: readonly string[];
     /** The amount of the output in the ledger. */
     readonly amount: Amount;
     /** The index of the block that contains the output. */

@@ -2,12 +2,18 @@
  * Lists what the synced outputs show about payments to and from the account's default address. Within an epoch the list
  * only grows, so a reader pays only for what a block has added. Nothing here uses the network.
  */
-import { CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
+import {
+  type AccountKey,
+  CHANGE_SUBADDRESS,
+  DEFAULT_SUBADDRESS,
+  shortAddressHash,
+} from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import { paymentRequestIdOf, statedPayment } from "../account/memo-reader.ts";
+import { hasSenderMemo, paymentRequestIdOf, statedPayment } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentContext } from "../payments/context.ts";
+import { requireSpendKey } from "../signing/account-keys.ts";
 import type { LedgerChanges, LedgerEntry, LogPosition } from "./model.ts";
 
 interface Epoch {
@@ -21,6 +27,8 @@ interface Epoch {
 
 export class LedgerLog {
   readonly #context: PaymentContext;
+  readonly #account: AccountKey;
+  readonly #ownHash: string;
   readonly #readOutputs: () => AsyncIterable<UnverifiedTxOut>;
   readonly #queue = new TaskQueue();
   #epoch: Epoch | undefined;
@@ -29,6 +37,8 @@ export class LedgerLog {
   /** @param readOutputs Yields all of the account's outputs, even if its history is paged. */
   constructor(context: PaymentContext, readOutputs: () => AsyncIterable<UnverifiedTxOut>) {
     this.#context = context;
+    this.#account = requireSpendKey(context.account);
+    this.#ownHash = bytesToHex(shortAddressHash(this.#account.defaultSubaddress));
     this.#readOutputs = readOutputs;
     context.source.outputs.watchRemovals(() => {
       this.#epoch = undefined;
@@ -45,7 +55,7 @@ export class LedgerLog {
       while (this.#epoch === undefined) await this.#startEpoch();
       const epoch = this.#epoch;
       const { blockCount, coverage } = this.#context.source.outputs;
-      for (const output of epoch.waiting) if (output.blockIndex < blockCount) addOutput(epoch, output);
+      for (const output of epoch.waiting) if (output.blockIndex < blockCount) this.#addOutput(epoch, output);
       epoch.waiting = epoch.waiting.filter(({ blockIndex }) => blockIndex >= blockCount);
       return {
         position: { epoch: epoch.id, count: epoch.entries.length },
@@ -67,29 +77,38 @@ export class LedgerLog {
     try {
       // The watcher's replay omits the spent outputs of a paged history.
       if (source.outputs.history.isPaged)
-        for await (const output of this.#readOutputs()) addOutput(epoch, output);
+        for await (const output of this.#readOutputs()) this.#addOutput(epoch, output);
     } catch (error) {
       this.#epoch = undefined;
       throw error;
     }
   }
-}
 
-function addOutput({ seen, entries }: Epoch, output: UnverifiedTxOut): void {
-  const { txOut, subaddressIndex, memo, amount, blockIndex, receivedAt: time } = output;
-  const id = bytesToHex(txOut.publicKey);
-  if (seen.has(id)) return;
-  seen.add(id);
+  #addOutput({ seen, entries }: Epoch, output: UnverifiedTxOut): void {
+    const { txOut, subaddressIndex, memo, amount, blockIndex, receivedAt: time } = output;
+    const id = bytesToHex(txOut.publicKey);
+    if (seen.has(id)) return;
+    seen.add(id);
 
-  const { tokenId } = amount;
-  const common = { blockIndex, time, requestId: paymentRequestIdOf(memo).paymentRequestId };
-  if (subaddressIndex === DEFAULT_SUBADDRESS) {
-    const sender = memo !== undefined && "senderHash" in memo ? bytesToHex(memo.senderHash) : undefined;
-    entries.push({ ...common, kind: "received", id, sender, amount: { value: amount.value, tokenId } });
-  }
-  const stated = subaddressIndex === CHANGE_SUBADDRESS ? statedPayment(memo) : undefined;
-  if (stated?.recipients === 1 && stated.recipientHash !== undefined) {
-    const payee = bytesToHex(stated.recipientHash);
-    entries.push({ ...common, kind: "sent", payee, amount: { value: stated.amount, tokenId } });
+    const { tokenId } = amount;
+    const common = { blockIndex, time, requestId: paymentRequestIdOf(memo).paymentRequestId };
+    if (subaddressIndex === DEFAULT_SUBADDRESS) {
+      const sender = memo !== undefined && "senderHash" in memo ? bytesToHex(memo.senderHash) : undefined;
+      const isOwnTransfer =
+        sender === this.#ownHash && hasSenderMemo(this.#account, output, this.#account.defaultSubaddress);
+      entries.push({
+        ...common,
+        kind: "received",
+        id,
+        sender,
+        isOwnTransfer,
+        amount: { value: amount.value, tokenId },
+      });
+    }
+    const stated = subaddressIndex === CHANGE_SUBADDRESS ? statedPayment(memo) : undefined;
+    if (stated?.recipients === 1 && stated.recipientHash !== undefined) {
+      const payee = bytesToHex(stated.recipientHash);
+      entries.push({ ...common, kind: "sent", payee, amount: { value: stated.amount, tokenId } });
+    }
   }
 }

@@ -129,6 +129,8 @@ export interface ReceivedEntry extends LedgerFact {
   readonly kind: "received";
   readonly id: string;
   readonly sender: string | undefined;
+  /** Whether its memo proves that the account itself has paid it. */
+  readonly isOwnTransfer: boolean;
 }
 
 /** A payment to one address, according to the memo of its change. */
