@@ -6,7 +6,7 @@ import type { SpendIntent } from "../session/payments/spend-intents.ts";
 import { statusPath } from "../session/payments/status-path.ts";
 import { useUnjournaled } from "../session/payments/use-intents.ts";
 import { messages } from "./messages.ts";
-import { listRepeated } from "./recent-payments.ts";
+import { isRepeatedInHistory, listRepeated } from "./recent-payments.ts";
 import { usePayee } from "./use-payee.ts";
 
 export interface InProgressNoticeProps {
@@ -18,6 +18,7 @@ export interface InProgressNoticeProps {
 
 /** Warns about the open and just confirmed payments to a recipient, so that the user does not pay twice. */
 export function InProgressNotice({ addressHash, order }: InProgressNoticeProps) {
+  const { network } = useSession();
   const view = useAccount().view.value;
   const earlier = new Set([
     ...useUnjournaled().filter(({ id, isRunning }) => isRunning && id !== order?.id),
@@ -29,6 +30,11 @@ export function InProgressNotice({ addressHash, order }: InProgressNoticeProps) 
       {[...earlier].map((payment) => (
         <EarlierPayment key={payment.id} payment={payment} addressHash={addressHash} />
       ))}
+      {order !== undefined && isRepeatedInHistory(view, addressHash, order, Date.now()) && (
+        <Notice tone="lagging" title={messages.justPaid}>
+          {messages.justPaidText(amount(order.value, tokenOf(network, order.tokenId)))}
+        </Notice>
+      )}
     </>
   );
 }

@@ -1,4 +1,5 @@
-import { isUnsynced, listPossibleRepeats } from "@mobilecoin-ts/sdk/internal/values";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { isUnsynced, listPossibleRepeats, listRepeatedEntries } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import type { AccountView, PagePayment } from "../session/session.ts";
 
@@ -15,6 +16,22 @@ export function listRepeated(
 ): PagePayment[] {
   const { payments, history } = view;
   return listPossibleRepeats(payments.values(), { order, history, syncedBlock: findSyncedBlock(view), now });
+}
+
+/** Returns whether only the history shows that `order` repeats a payment to a recipient, as after a payment from another device. */
+export function isRepeatedInHistory(
+  view: AccountView,
+  addressHash: string,
+  order: Amount,
+  now: number,
+): boolean {
+  const entries = view.history.flatMap((entry) => {
+    const { category, counterparty, amount: value, tokenId, paymentId, time } = entry;
+    if (entry.kind !== "sent" || category !== "sent" || entry.isPending) return [];
+    if (counterparty === undefined || bytesToHex(counterparty.addressHash) !== addressHash) return [];
+    return { kind: entry.kind, amount: { value, tokenId }, payeeCount: entry.recipients, paymentId, time };
+  });
+  return listRepeatedEntries(entries, listRepeated(view, order, now), { order, now }).length > 0;
 }
 
 function findSyncedBlock({ blockIndex, syncStatus }: AccountView): bigint | undefined {

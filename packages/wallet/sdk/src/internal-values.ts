@@ -1,12 +1,12 @@
 /** The helpers that the client package, the wallet service and the apps need. They import no cryptography, so that they load quickly. */
 export { formatAmount, formatAmountParts } from "./amounts.ts";
-export { MAX_MESSAGE_LENGTH, MAX_NOTE_LENGTH, MAX_USER_LENGTH } from "./chat/limits.ts";
+export { isUndated, MAX_MESSAGE_LENGTH, MAX_NOTE_LENGTH, MAX_USER_LENGTH } from "./chat/limits.ts";
 export type * from "./chat/model.ts";
 export { checkOptions, type OptionTypes } from "./check-options.ts";
 export { SdkError } from "./error.ts";
 export { describeError } from "./failures/describe-error.ts";
 export { findFailureReason, type SdkFailureReason } from "./failures/failure-reason.ts";
-export { isUnsynced, listPossibleRepeats } from "./history/possible-repeats.ts";
+export { isUnsynced, listPossibleRepeats, listRepeatedEntries } from "./history/possible-repeats.ts";
 export { INTERNALS } from "./internals-key.ts";
 export { findPasswordProblem } from "./key-store/password-problem.ts";
 export { findFieldProblem, isObject, readField, rejectExtraArguments } from "./known-fields.ts";

@@ -12,10 +12,17 @@ export async function warnOfEarlierPayments(
   value: bigint,
 ): Promise<void> {
   const query = { to, value, tokenId, idempotencyKey };
-  const { payments, historyFailure } = await wallet[INTERNALS].findPossibleRepeats(query, { signal });
+  const { payments, entries, historyFailure } = await wallet[INTERNALS].findPossibleRepeats(query, {
+    signal,
+  });
   if (historyFailure !== undefined)
     err.write(`warning: cannot check when earlier payments were confirmed: ${historyFailure}\n`);
-  for (const payment of payments) {
+  const paid = entries.map(({ amount: { value, tokenId }, blockIndex }) => ({
+    amount: value,
+    tokenId,
+    status: { state: "paid", blockIndex } as const,
+  }));
+  for (const payment of [...paid, ...payments]) {
     const { status } = payment;
     const amount = formatAmount(payment, network);
     const fact =

@@ -15,10 +15,12 @@ import { toError } from "../flow/external-store.ts";
 import { getCancellations } from "../flow/payment-cancellation.ts";
 import type { BubbleActions } from "./bubbles.ts";
 import type { ConversationMethods } from "./conversation-state.ts";
+import { findDeviceObstacle, isForAnyWallet } from "./device-rules.ts";
 import { type Order, type ReviewContext, reviewOrder } from "./review.ts";
 import { type Facts, findObstacle } from "./rules.ts";
 
-export interface ActionContext extends Omit<ReviewContext, "listAddresses" | "requirePayable"> {
+export interface ActionContext
+  extends Omit<ReviewContext, "listAddresses" | "requireOpen" | "requirePayable" | "mayBePaidElsewhere"> {
   readonly send: (conversation: string, text: string) => Promise<unknown>;
   /** Resolves when every earlier call of `read` has been applied. */
   readonly settled: () => Promise<void>;
@@ -28,7 +30,10 @@ const OBSTACLES = {
   missing:
     "the conversation has no address or request from this user; pass its messages to `read`, or send a gift code",
   replaced: "this user has chosen another wallet; start a new payment",
-  withdrawn: "this request was withdrawn",
+  replacedElsewhere:
+    "this user has shared another address in another conversation, or in a message that is no longer loaded; ask them to share their current address in this conversation, and to send any request again",
+  payerReplaced: "this request is for another of the payer's wallets; ask for a new request",
+  withdrawn: "this request was withdrawn; ask for a new request if it is still due",
   declined: "this request was declined",
   expired: "this request has expired",
   partlyPaid: "part of this request has been paid",
@@ -51,15 +56,24 @@ export function createActions(
   facts: Facts,
 ): BubbleActions & ConversationMethods {
   const { wallet, identity, outbox } = chat;
-  const requirePayable = async (order: Order) => {
+  const requireOpen = async (order: Order) => {
     chat.closing.throwIfAborted();
     await chat.settled();
     const obstacle = findObstacle(facts, order);
     if (obstacle !== undefined) throw refuse(obstacle);
   };
+  const requirePayable = async (order: Order) => {
+    await requireOpen(order);
+    const payee = await wallet[INTERNALS].chats.readMember(identity, order.to);
+    const obstacle = findDeviceObstacle(facts, order, payee);
+    if (obstacle !== undefined) throw refuse(obstacle);
+  };
+  const mayBePaidElsewhere = async (order: Order) =>
+    isForAnyWallet(facts, order) &&
+    (await wallet[INTERNALS].chats.readMember(identity, identity.user)).hasOtherWallet;
   const listAddresses = (member: string) =>
     facts.messages.listAddresses(member).map(({ party }) => party.code);
-  const context = { ...chat, listAddresses, requirePayable };
+  const context = { ...chat, listAddresses, requireOpen, requirePayable, mayBePaidElsewhere };
   const write = async (fields: MessageFields) => {
     chat.closing.throwIfAborted();
     await chat.send(conversation, await wallet[INTERNALS].chats.writeMessage(identity, fields));

@@ -22,8 +22,12 @@ export interface ReviewContext {
   readonly identity: ChatIdentity;
   readonly outbox: Outbox;
   readonly closing: AbortSignal;
-  /** Rejects if the latest messages no longer allow the payment. */
+  /** Rejects if the conversation's latest messages no longer allow the payment. */
+  readonly requireOpen: (order: Order) => Promise<void>;
+  /** Rejects like `requireOpen`, and also if anything else that this device has read forbids the payment. */
   readonly requirePayable: (order: Order) => Promise<void>;
+  /** Returns whether another of the user's wallets may have paid the order's request. */
+  readonly mayBePaidElsewhere: (order: Order) => Promise<boolean>;
   /** Returns the codes of every address that a member has had. */
   readonly listAddresses: (member: string) => readonly string[];
   readonly readTime: () => number;
@@ -39,6 +43,12 @@ const MAY_REPEAT = new SdkError(
   "InvalidPayment",
   "another payment to this user is unfinished, or recent and equal; check the history before you confirm this one",
   { data: { reason: "replaced", advice: "mayRepeat" } },
+);
+
+const OTHER_WALLET = new SdkError(
+  "InvalidPayment",
+  "another wallet of this user may have paid this request; ask the requester, or check that wallet's history, before you confirm",
+  { data: { reason: "replaced", advice: "otherWallet" } },
 );
 
 /** Resolves to the first state that `isDone` accepts. Rejects if the chat is closed first. */
@@ -76,7 +86,7 @@ export async function reviewOrder(
   const { wallet, closing } = context;
   const { key, to, request, toAddress, amount } = order;
   const payee: Payee = { to: request?.code ?? toAddress, amount };
-  await context.requirePayable(order);
+  await context.requireOpen(order);
 
   let beforeStoring: (() => Promise<void>) | undefined;
   const check = async () => {
@@ -103,9 +113,10 @@ export async function reviewOrder(
       confirm: async () => earlier,
     };
   }
+  await context.requirePayable(order);
   if (quote === undefined) throw error;
 
-  const { payments } = await wallet[INTERNALS].findPossibleRepeats({
+  const { payments, entries } = await wallet[INTERNALS].findPossibleRepeats({
     to: toAddress,
     ...quote.amount,
     idempotencyKey: key,
@@ -137,7 +148,9 @@ export async function reviewOrder(
     result.catch(() => {});
     return result;
   };
-  const warning = quotedCall?.warning ?? (payments.length > 0 ? MAY_REPEAT : undefined);
+  const warning =
+    ((await context.mayBePaidElsewhere(order)) ? OTHER_WALLET : quotedCall?.warning) ??
+    (payments.length + entries.length > 0 ? MAY_REPEAT : undefined);
   return { to, ...quote, warning, isPaid: false, confirm };
 }
 

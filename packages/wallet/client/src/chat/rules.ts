@@ -61,7 +61,7 @@ export async function judgeRequest(
   observer: Observer,
 ): Promise<Verdict> {
   const { user, messages, ledger } = facts;
-  const { author, from, to, toAddress, requestId, amount, key } = message;
+  const { author, from, to, requestId, amount, key } = message;
   const isRequester = author === user && from.isOwn;
   if (!isRequester && key === undefined) return { status: "unverified" };
   if (!isRequester && from.isOwnAccount) return { status: "invalid" };
@@ -77,18 +77,26 @@ export async function judgeRequest(
 
   if (!isRequester) {
     const claims = messages.listClaims(user, message, observer);
-    // Another wallet of this user may have paid, and its key for the request is not this wallet's.
-    if (toAddress?.isOwn === false || claims.some((claim) => !claim.from.isOwn))
-      return { status: "unverified" };
+    // Only the wallet that has announced a payment can verify it.
+    if (claims.some((claim) => !claim.from.isOwn)) return { status: "unverified" };
     const isUnsynced = claims.some(({ own }) => own && !ledger.hasBlocks(own.blockIndex + 1n, observer));
     if (isSending || isUnsynced) return { status: "pending" };
   }
 
+  const end = findRequestEnd(facts, author, to, message.name, observer);
   const reason =
-    findRequestEnd(facts, author, to, message.name, observer) ??
+    (end === "payerReplaced" ? "replaced" : end) ??
     (paid > 0n ? "partlyPaid" : undefined) ??
     (key !== undefined && (await ledger.isCancelled(key, observer)) ? "declined" : undefined);
-  return reason === undefined ? { status: "open" } : { status: "closed", reason };
+  if (reason !== undefined) return { status: "closed", reason };
+  return { status: !isRequester && namesOtherWallet(facts, message, observer) ? "unverified" : "open" };
+}
+
+/** Returns whether a request to the user names another wallet. That wallet may have paid it, under a key that is not this wallet's. */
+function namesOtherWallet({ messages }: Facts, request: RequestMessage, observer?: Observer): boolean {
+  return messages
+    .listRequests(request.author, request.name, observer)
+    .some(({ to, toAddress }) => to === request.to && toAddress?.isOwn === false);
 }
 
 async function listRequestPayments(
@@ -101,14 +109,14 @@ async function listRequestPayments(
   return [...new Set(lists.flat())];
 }
 
-/** Returns why a request must no longer be paid. Each reason comes from a message that is newer than the request, or from a copy. */
+/** Returns why a request must no longer be paid. Each reason comes from an address, a message that is newer than the request, or a copy. */
 function findRequestEnd(
   { messages, ledger }: Facts,
   requester: string,
   payer: string,
   request: string,
   observer: Observer | undefined,
-): Bubble["reason"] {
+): Bubble["reason"] | "payerReplaced" {
   if (messages.hasEnded("withdraw", requester, request, observer)) return "withdrawn";
   if (messages.hasEnded("decline", payer, request, observer)) return "declined";
   const copies = messages.listRequests(requester, request, observer);
@@ -118,7 +126,14 @@ function findRequestEnd(
   const isReplaced = copies.some(
     ({ from, time }) => current && current.from.code !== from.code && current.time >= time,
   );
-  return isReplaced ? "replaced" : undefined;
+  if (isReplaced) return "replaced";
+
+  // The payer's next wallet cannot see whether the named one has paid, so only a new request is safe.
+  const payerCode = messages.findAddress(payer, observer)?.from.code;
+  const hasPayerMoved = copies.some(
+    ({ to, toAddress }) => to === payer && payerCode && toAddress && toAddress.code !== payerCode,
+  );
+  return hasPayerMoved ? "payerReplaced" : undefined;
 }
 
 /**
@@ -129,7 +144,7 @@ export function findObstacle(
   facts: Facts,
   { to, toAddress, request }: Purpose,
   observer?: Observer,
-): Bubble["reason"] | "missing" | "otherWallet" {
+): Bubble["reason"] | "missing" | "otherWallet" | "payerReplaced" {
   const { user, messages } = facts;
   if (request === undefined) {
     const current = messages.findAddress(to, observer);
@@ -140,5 +155,6 @@ export function findObstacle(
     .find((copy) => copy.code === request.code && copy.to === user);
   if (loaded === undefined) return "missing";
   if (messages.listClaims(user, loaded, observer).some(({ from }) => !from.isOwn)) return "otherWallet";
-  return findRequestEnd(facts, to, user, request.name, observer);
+  const end = findRequestEnd(facts, to, user, request.name, observer);
+  return end ?? (namesOtherWallet(facts, loaded, observer) ? "payerReplaced" : undefined);
 }

@@ -23,7 +23,7 @@ export interface Review {
   readonly fee: Amount;
   /** The total that leaves the wallet. */
   readonly total: Amount;
-  /** Defined if another payment may have repeated or replaced this one. Show it with `describeError`. */
+  /** Defined if this payment may repeat another, even one from another of the user's devices or wallets. Show it with `describeError`. */
   readonly warning: Error | undefined;
   /** Whether the idempotency key has already paid. `confirm` then returns that payment, and costs and announces nothing. */
   readonly isPaid: boolean;
@@ -68,7 +68,7 @@ export interface Bubble {
    * - `invalid`: the message is malformed or forged.
    */
   readonly status: "open" | "pending" | "paid" | "failed" | "closed" | "unverified" | "invalid";
-  /** The reason for the status `closed`. `replaced` means that the requester has chosen another wallet. */
+  /** The reason for the status `closed`. `replaced` means that the requester or the payer has chosen another wallet. */
   readonly reason: "declined" | "withdrawn" | "expired" | "replaced" | "partlyPaid" | undefined;
   /** The id of the request that the bubble is or pays. */
   readonly requestId: bigint | undefined;

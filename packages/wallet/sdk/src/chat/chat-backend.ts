@@ -8,6 +8,7 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import { listDraftKeys } from "./draft-records.ts";
 import { Drafts } from "./drafts.ts";
 import { LedgerLog } from "./ledger-log.ts";
+import { MemberRecords } from "./member-records.ts";
 import { MessageFormat } from "./message-format.ts";
 import type {
   ChatIdentity,
@@ -16,6 +17,7 @@ import type {
   KeyedRequest,
   LedgerChanges,
   LogPosition,
+  MemberFacts,
   MessageFields,
   MessageInput,
   ReadMessage,
@@ -35,6 +37,7 @@ interface Parts {
 export class ChatBackend {
   readonly #context: PaymentContext;
   readonly #records: WalletRecords;
+  readonly #members: MemberRecords;
   readonly #readOutputs: () => AsyncIterable<UnverifiedTxOut>;
   readonly #trustsFogByDefault: boolean;
   #created: Parts | undefined;
@@ -48,6 +51,7 @@ export class ChatBackend {
     preventProxy(this, "ChatBackend");
     this.#context = context;
     this.#records = records;
+    this.#members = new MemberRecords(records);
     this.#readOutputs = readOutputs;
     this.#trustsFogByDefault = trustsFogByDefault;
   }
@@ -60,11 +64,18 @@ export class ChatBackend {
     return this.#created;
   }
 
+  /** Checks messages, and records the facts that `readMember` returns. */
   async readMessages(
     identity: ChatIdentity,
     inputs: readonly MessageInput[],
   ): Promise<readonly ReadMessage[]> {
-    return inputs.map((input) => this.#parts.format.read(identity, input));
+    const messages = inputs.map((input) => this.#parts.format.read(identity, input));
+    await this.#members.add(identity, messages);
+    return messages;
+  }
+
+  async readMember(identity: ChatIdentity, member: string): Promise<MemberFacts> {
+    return this.#members.find(identity, member);
   }
 
   async writeMessage(identity: ChatIdentity, fields: MessageFields): Promise<string> {

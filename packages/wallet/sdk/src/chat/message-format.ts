@@ -20,7 +20,7 @@ import { isOwnAddress } from "../payments/contacts.ts";
 import { deriveRequestKey } from "../payments/model/lock.ts";
 import { decodeReceipt, readReceipt } from "../payments/receipts.ts";
 import { deriveKeyedRequest } from "./keyed-request.ts";
-import { MAX_MESSAGE_LENGTH, MAX_NOTE_LENGTH, MAX_USER_LENGTH } from "./limits.ts";
+import { MAX_MESSAGE_LENGTH, MAX_NOTE_LENGTH, MAX_TIME, MAX_USER_LENGTH } from "./limits.ts";
 import type {
   AddressMessage,
   ChatIdentity,
@@ -38,9 +38,6 @@ import { signAddress, verifyAddress } from "./proof.ts";
 
 const VERSION = 1;
 const KINDS: readonly unknown[] = ["address", "payment", "request", "decline", "withdraw"];
-
-/** The latest time that a `Date` can hold. A later message can still be dated after it. */
-const MAX_TIME = 8.64e15;
 
 /** A conversation repeats a few addresses and proofs, and each takes about a millisecond to check. */
 const CACHE_SIZE = 1024;

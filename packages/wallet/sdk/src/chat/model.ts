@@ -116,6 +116,16 @@ export type MessageFields = { readonly time: number } & (
   | { readonly kind: "decline" | "withdraw"; readonly content: string }
 );
 
+/** The facts that a device has read from one user, in any conversation. */
+export interface MemberFacts {
+  /** The address and the time of the user's latest dated address message. */
+  readonly address: { readonly code: string; readonly time: number } | undefined;
+  /** The names of the requests that the user has withdrawn. */
+  readonly withdrawn: readonly string[];
+  /** Whether this is the chat's own user, who has written from another account. */
+  readonly hasOtherWallet: boolean;
+}
+
 interface LedgerFact {
   readonly amount: Amount;
   readonly blockIndex: BlockIndex;

@@ -139,6 +139,9 @@ const BY_DETAIL: Readonly<Partial<Record<SdkErrorCode, Readonly<Record<string, s
 const BY_OBSTACLE: Readonly<Record<string, string>> = {
   missing: "This contact has not shared an address.",
   replaced: "This contact has changed wallets.",
+  replacedElsewhere:
+    "This contact has changed wallets. Ask them to share their address in this conversation.",
+  payerReplaced: "You have changed wallets since this request was sent. Ask for a new request.",
   withdrawn: "This request was withdrawn.",
   declined: "This request was declined.",
   expired: "This request has expired.",
@@ -225,6 +228,8 @@ function describeReplacement({ data }: SdkError): string | undefined {
   if (data.reason !== "replaced") return undefined;
   if (data.advice === "review")
     return "A later payment has the same recipient and amount. Send this one only if you want to pay both.";
+  if (data.advice === "otherWallet")
+    return "Another of your wallets may have paid this request. Ask the requester before you confirm.";
   if (data.advice === "mayRepeat")
     return "Another payment to this recipient is recent or unfinished. Check your history before you confirm this one.";
   return data.advice === "checkHistory"

@@ -41,6 +41,26 @@ export function listPossibleRepeats<Earlier extends EarlierPayment>(
   });
 }
 
+/** The parts of a history entry that `listRepeatedEntries` compares. */
+export type EarlierEntry = Pick<HistoryEntry, "kind" | "amount" | "payeeCount" | "paymentId" | "time">;
+
+/**
+ * Returns the equal payments that the history shows in the last ten minutes, such as those of another device. It omits the
+ * payments in `listed`, and batches, whose memo has only the total. The caller selects the entries with the same recipient.
+ */
+export function listRepeatedEntries<Entry extends EarlierEntry>(
+  entries: readonly Entry[],
+  listed: readonly Pick<Payment, "id">[],
+  { order, now }: Pick<RepeatContext, "order" | "now">,
+): Entry[] {
+  const ids = new Set<string | undefined>(listed.map(({ id }) => id));
+  return entries.filter((entry) => {
+    const { kind, amount, payeeCount, paymentId } = entry;
+    if (kind !== "sent" || payeeCount !== 1 || ids.has(paymentId)) return false;
+    return amount.value === order?.value && amount.tokenId === order.tokenId && isRecentEntry(entry, now);
+  });
+}
+
 /** Returns whether a history entry is recent enough to affect `listPossibleRepeats`. */
 export function isRecentEntry({ time }: Pick<HistoryEntry, "time">, now: number): boolean {
   return time !== undefined && now - Number(time) * 1000 < REPEAT_MS;

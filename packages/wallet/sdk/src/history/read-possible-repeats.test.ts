@@ -1,4 +1,4 @@
-import { AccountKey } from "@mobilecoin-ts/account";
+import { AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Journal } from "../payments/journal/journal.ts";
 import { JournalStore } from "../payments/journal/journal-store.ts";
@@ -15,7 +15,16 @@ const to = AccountKey.random().defaultSubaddress;
 const other = AccountKey.random().defaultSubaddress;
 const terms = { purpose: "pay", tokenId: 0n, amount: 5n, recipients: [to], detail: "" } as const;
 const paidIn = (blockIndex: bigint) => ({ kind: "paid", blockIndex, outputs: [] }) as const;
-const entry = (paymentId: string | undefined, age: number) => ({ paymentId, time: BigInt(NOW / 1000 - age) });
+const naming = (address: typeof to) => [{ addressHash: shortAddressHash(address), contact: undefined }];
+const entry = (paymentId: string | undefined, age: number) => ({
+  kind: "sent" as const,
+  amount: { value: 5n, tokenId: 0n },
+  counterparties: naming(to),
+  payeeCount: 1,
+  blockIndex: BigInt(age),
+  paymentId,
+  time: BigInt(NOW / 1000 - age),
+});
 
 let records: SealedStore;
 
@@ -41,7 +50,8 @@ async function find(overrides: Partial<RepeatSources> = {}, idempotencyKey?: str
     ...overrides,
   };
   const found = await readPossibleRepeats(sources, { to, value: 5n, tokenId: 0n, idempotencyKey }, signal);
-  return { ids: found.payments.map(({ id }) => id), failure: found.historyFailure };
+  const blocks = found.entries.length > 0 ? found.entries.map(({ blockIndex }) => blockIndex) : undefined;
+  return { ids: found.payments.map(({ id }) => id), blocks, failure: found.historyFailure };
 }
 
 test("finds the undecided, unsynced and new payments to the recipient", async () => {
@@ -70,6 +80,24 @@ test("finds an old payment that was just confirmed, and stops at the first page 
   }));
   expect((await find({ readHistory })).ids).toEqual(["delayed"]);
   expect(readHistory).toHaveBeenCalledTimes(3);
+});
+
+test("finds the recent equal payments that only the history shows", async () => {
+  await write("own");
+  const entries = [
+    entry(undefined, 1),
+    entry("own", 2),
+    entry("adopted", 3),
+    { ...entry(undefined, 4), kind: "received" as const },
+    { ...entry(undefined, 5), amount: { value: 6n, tokenId: 0n } },
+    { ...entry(undefined, 6), amount: { value: 5n, tokenId: 1n } },
+    { ...entry(undefined, 7), counterparties: naming(other) },
+    { ...entry(undefined, 8), payeeCount: 2 },
+    entry(undefined, 600),
+  ];
+  const readHistory = async () => ({ entries });
+  expect(await find({ readHistory })).toEqual({ ids: ["own"], blocks: [3n, 1n] });
+  expect(await find({ readHistory }, "paid elsewhere")).toEqual({ ids: [] });
 });
 
 test("reports an unreadable history only if the wallet has a payment to the recipient", async () => {

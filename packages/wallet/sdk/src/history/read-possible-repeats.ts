@@ -1,4 +1,4 @@
-import type { PublicAddress } from "@mobilecoin-ts/account";
+import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { reasonOf, wallClock } from "@mobilecoin-ts/runtime";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
@@ -9,7 +9,14 @@ import type { PaymentSummary } from "../payments/journal/state.ts";
 import type { Payment } from "../payments/payment.ts";
 import { describeProgress } from "../payments/status.ts";
 import type { HistoryEntry, HistoryOptions } from "./entry.ts";
-import { isRecentEntry, isUnsynced, listPossibleRepeats, REPEAT_MS } from "./possible-repeats.ts";
+import {
+  type EarlierEntry,
+  isRecentEntry,
+  isUnsynced,
+  listPossibleRepeats,
+  listRepeatedEntries,
+  REPEAT_MS,
+} from "./possible-repeats.ts";
 
 /** A payment under review. */
 export interface RepeatQuery extends Amount {
@@ -20,11 +27,13 @@ export interface RepeatQuery extends Amount {
 export interface PossibleRepeats {
   /** The earlier payments to the recipient that the new one may repeat, oldest first. */
   readonly payments: readonly Payment[];
-  /** Why the history was unreadable, if it was. Payments that were created earlier but just confirmed are then missing. */
+  /** The recent equal payments to the recipient that only the history shows, such as another device's, oldest first. */
+  readonly entries: readonly DatedEntry[];
+  /** Why the history was unreadable, if it was. Other devices' payments, and old ones that were just confirmed, are then missing. */
   readonly historyFailure: string | undefined;
 }
 
-type DatedEntry = Pick<HistoryEntry, "paymentId" | "time">;
+type DatedEntry = EarlierEntry & Pick<HistoryEntry, "blockIndex" | "counterparties">;
 
 export interface RepeatSources {
   readonly journal: Pick<Journal, "findSummary" | "list" | "listRecent">;
@@ -46,7 +55,8 @@ export async function readPossibleRepeats(
 ): Promise<PossibleRepeats> {
   const { journal, syncedBlock } = sources;
   // A key that is in the ledger cannot make another payment.
-  if (id !== undefined && (await isKeyUsed(sources, id))) return { payments: [], historyFailure: undefined };
+  if (id !== undefined && (await isKeyUsed(sources, id)))
+    return { payments: [], entries: [], historyFailure: undefined };
 
   const to = readContact(recipient, "the recipient");
   // Addresses that differ only in their Fog details belong to the same recipient.
@@ -68,7 +78,13 @@ export async function readPossibleRepeats(
   const records = await journal.listRecent(recency, justConfirmed, signal);
   const order = { value, tokenId, ...(id !== undefined && { id }) };
   const candidates = records.filter(isToRecipient).map(sources.toPayment);
-  return { payments: listPossibleRepeats(candidates, { order, history, syncedBlock, now }), historyFailure };
+  const payments = listPossibleRepeats(candidates, { order, history, syncedBlock, now });
+
+  const hash = shortAddressHash(to);
+  const entries = listRepeatedEntries(history, payments, { order, now })
+    .filter(({ counterparties }) => counterparties.some(({ addressHash }) => equalBytes(addressHash, hash)))
+    .reverse();
+  return { payments, entries, historyFailure };
 }
 
 /** Returns whether a payment is paid, and recent by the rule of `listPossibleRepeats`. It reads at most the payment's block. */

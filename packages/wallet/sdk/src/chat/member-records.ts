@@ -1,0 +1,150 @@
+/**
+ * Remembers what users have written in any conversation, so that a review can refuse or warn after a restart, in another
+ * conversation, or after a message was deleted. No bubble depends on it. Each user has one record of a bounded size, which
+ * only that user's authenticated messages change.
+ */
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { wallClock } from "@mobilecoin-ts/runtime";
+import { f, message } from "@mobilecoin-ts/wire";
+import type { WalletRecords } from "../store/wallet-records.ts";
+import { isUndated } from "./limits.ts";
+import type { AddressMessage, ChatIdentity, MemberFacts, ReadMessage } from "./model.ts";
+
+/** The record kind. The record's id is the result of `nameMember`. */
+const MEMBER = "chat member";
+
+const MAX_FORMER_ADDRESSES = 8;
+const MAX_WITHDRAWALS = 256;
+
+/** An address's code or a request's name, with the latest time at which a message has stated it. */
+interface Dated {
+  readonly name: string;
+  readonly time: bigint;
+}
+
+interface MemberRecord {
+  readonly address: Dated | undefined;
+  /** The time at which this device first read the message of `address`, by its own clock. */
+  readonly readAt: bigint;
+  readonly formerAddresses: readonly Dated[];
+  readonly withdrawals: readonly Dated[];
+  /** Whether this is the chat's own user, who has written from another account. */
+  readonly hasOtherWallet: boolean;
+}
+
+const dated = message<Dated>("ChatDated", { name: f.string(1), time: f.uint64(2) });
+const codec = message<MemberRecord>("ChatMember", {
+  address: f.message(1, dated, { optional: true }),
+  readAt: f.uint64(2),
+  formerAddresses: f.repeated(3, dated),
+  withdrawals: f.repeated(4, dated),
+  hasOtherWallet: f.bool(5),
+});
+
+type Change = (record: MemberRecord) => MemberRecord;
+
+export class MemberRecords {
+  readonly #records: WalletRecords;
+  /** The changes that the store does not have yet, by record id. */
+  readonly #unsaved = new Map<string, readonly Change[]>();
+
+  constructor(records: WalletRecords) {
+    this.#records = records;
+  }
+
+  /** Records the facts in messages, and writes only the records that change. It never throws. */
+  async add(identity: ChatIdentity, messages: readonly ReadMessage[]): Promise<void> {
+    const now = BigInt(Math.floor(wallClock.now()));
+    for (const read of messages) {
+      const change = toChange(identity, read, now);
+      if (change === undefined) continue;
+      const id = nameMember(identity, read.author);
+      this.#unsaved.set(id, [...(this.#unsaved.get(id) ?? []), change]);
+    }
+    await this.#save();
+  }
+
+  /** Returns what this device has read from a user. Throws the store's errors. */
+  async find(identity: ChatIdentity, member: string): Promise<MemberFacts> {
+    await this.#save();
+    const id = nameMember(identity, member);
+    const changes = this.#unsaved.get(id) ?? [];
+    const { address, withdrawals, hasOtherWallet } = apply(await this.#records.get(MEMBER, id), changes);
+    return {
+      address: address && { code: address.name, time: Number(address.time) },
+      withdrawn: withdrawals.map(({ name }) => name),
+      hasOtherWallet,
+    };
+  }
+
+  async #save(): Promise<void> {
+    try {
+      for (const [id, changes] of [...this.#unsaved]) {
+        const change = (bytes: Uint8Array | undefined) => codec.encode(apply(bytes, changes));
+        const stored = await this.#records.get(MEMBER, id);
+        if (stored === undefined || !equalBytes(stored, change(stored)))
+          await this.#records.update(MEMBER, id, change);
+        if (this.#unsaved.get(id) === changes) this.#unsaved.delete(id);
+      }
+    } catch {
+      // A full store must not hide a conversation. `find` applies the unsaved changes, and the next call saves them.
+    }
+  }
+}
+
+function nameMember({ domain, user }: ChatIdentity, member: string): string {
+  return JSON.stringify([domain, user, member]);
+}
+
+function apply(stored: Uint8Array | undefined, changes: readonly Change[]): MemberRecord {
+  return changes.reduce((record, change) => change(record), codec.decode(stored ?? new Uint8Array()));
+}
+
+/** Returns the effect of a message on its author's record, if it has one. */
+function toChange({ user }: ChatIdentity, read: ReadMessage, now: bigint): Change | undefined {
+  if (read.kind === "unreadable") return undefined;
+  if (read.author === user)
+    return read.from.isOwnAccount ? undefined : (record) => ({ ...record, hasOtherWallet: true });
+  // An undated profile is passed to every conversation, and would outrank every later message if it were stored.
+  if (read.kind === "address" && !isUndated(read)) return (record) => addAddress(record, read, now);
+  if (read.kind !== "withdraw") return undefined;
+  const withdrawal = { name: read.name, time: BigInt(read.time) };
+  return (record) => ({
+    ...record,
+    withdrawals: keepLatest(record.withdrawals, withdrawal, MAX_WITHDRAWALS),
+  });
+}
+
+function addAddress(record: MemberRecord, read: AddressMessage, now: bigint): MemberRecord {
+  const { address: current, readAt, formerAddresses } = record;
+  const next = { name: read.from.code, time: BigInt(read.time) };
+  if (current === undefined) return { ...record, address: next, readAt: now };
+  if (current.name === next.name)
+    return next.time <= current.time ? record : { ...record, address: next, readAt: now };
+
+  if (hasItem(formerAddresses, next)) return record;
+  const isDatedLater = next.time === current.time ? next.name > current.name : next.time > current.time;
+  // A message that was written since the current one was read is the later one, even if a fast clock dated that one.
+  const isWrittenSince = readAt < next.time && next.time <= now;
+  if (!isWrittenSince && !isDatedLater)
+    return { ...record, formerAddresses: keepLatest(formerAddresses, next, MAX_FORMER_ADDRESSES) };
+  const others = formerAddresses.filter(({ name }) => name !== next.name);
+  return {
+    ...record,
+    address: next,
+    readAt: now,
+    formerAddresses: keepLatest(others, current, MAX_FORMER_ADDRESSES),
+  };
+}
+
+function hasItem(items: readonly Dated[], item: Dated): boolean {
+  return items.some(({ name, time }) => name === item.name && time >= item.time);
+}
+
+/** Adds an item to a list that has each name once, newest first, and drops the oldest items beyond the limit. */
+function keepLatest(items: readonly Dated[], added: Dated, limit: number): readonly Dated[] {
+  if (hasItem(items, added)) return items;
+  return [...items.filter(({ name }) => name !== added.name), added]
+    .sort((a, b) => Number(b.time - a.time))
+    .slice(0, limit);
+}
