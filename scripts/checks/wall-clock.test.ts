@@ -45,6 +45,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/service/src/log-line.ts": 1,
   "packages/node/service/src/log-variables.ts": 1,
   "packages/wallet/client/src/chat/open-chat.ts": 1,
+  "packages/wallet/sdk/src/chat/member-records.ts": 1,
   "packages/wallet/sdk/src/history/read-possible-repeats.ts": 2,
   "packages/wallet/service/src/engine/deposits/deposit-times.ts": 1,
   "packages/wallet/service/src/engine/deposits/polled-heights.ts": 1,

@@ -195,6 +195,15 @@ describe("mobilecoin send", () => {
     expect(err).not.toMatch("for this request");
   });
 
+  test("warns of an equal payment from another machine", async () => {
+    ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000));
+    await send("1 MOB");
+    removeWalletStores(dataDir);
+    expect((await send("1 MOB")).err).toMatch(
+      /^warning: this account already paid 1 MOB to this address recently/,
+    );
+  });
+
   test("asks before it repeats a request on a devnet, unless --yes or --json is set", async () => {
     await run("send", "--from", "devnet-0", "--to", invoice);
     const createStream = () => Object.assign(new PassThrough(), { isTTY: true });
