@@ -4,7 +4,6 @@
  */
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
-import { readPrintable } from "mobilecoin-ts/account";
 import { localNetwork, signNetwork } from "mobilecoin-ts/sdk";
 import { authToken } from "mobilecoin-ts/wire";
 
@@ -14,10 +13,8 @@ const networkKey = Buffer.from("22".repeat(32), "hex");
 const MAX_BODY_BYTES = 65_536;
 const KINDS = ["text", "mobilecoin"];
 
-/** @type {Map<string, { name: string, fogUsername: string, profile: string[], addresses: string[], messages: Map<string, object> }>} */
+/** @type {Map<string, { name: string, fogUsername: string, profile: string[], messages: Map<string, object> }>} */
 const users = new Map();
-/** The spend key of each address that a profile has ever listed. */
-const listedKeys = new Set();
 /** Changes whenever a profile does, and with each restart. */
 let profilesVersion = crypto.randomUUID();
 
@@ -32,17 +29,9 @@ function signDescription(network, asOf, expires) {
   return signNetwork({ ...network, asOf }, { privateKeys: [networkKey], expires });
 }
 
-/**
- * Adds an address message to a profile. Contacts check its proof themselves. The plain address only names entries in their
- * activity, so it is listed for its first user alone: otherwise, a user could put their name on another's payments.
- */
-function publishProfile(user, { text, address }) {
-  const code = readPrintable(address);
-  if (typeof text !== "string" || code.kind !== "publicAddress")
-    throw httpError(400, "Expected an address message and an address.");
-  const spendKey = Buffer.from(code.address.spendPublicKey).toString("hex");
-  if (!listedKeys.has(spendKey)) user.addresses.push(address);
-  listedKeys.add(spendKey);
+/** Adds an address message to a profile. Contacts check its proof themselves. */
+function publishProfile(user, { text }) {
+  if (typeof text !== "string") throw httpError(400, "Expected an address message.");
   user.profile.push(text);
   profilesVersion = crypto.randomUUID();
 }
@@ -63,7 +52,7 @@ function relay(user, { nonce, to, kind, content }) {
 function readInbox(user, knownVersion) {
   const version = `${profilesVersion}.${user.messages.size}`;
   if (version === knownVersion) return undefined;
-  const describe = ({ name, profile, addresses }) => ({ name, profile, addresses });
+  const describe = ({ name, profile }) => ({ name, profile });
   const contacts = [...users.values()].filter((other) => other !== user).map(describe);
   return { version, me: describe(user), contacts, messages: [...user.messages.values()] };
 }
@@ -78,7 +67,6 @@ function findUser(name) {
       name,
       fogUsername: crypto.randomUUID(),
       profile: [],
-      addresses: [],
       messages: new Map(),
     });
     profilesVersion = crypto.randomUUID();

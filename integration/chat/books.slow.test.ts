@@ -176,6 +176,40 @@ test("the user's own transfers are never credited to a member", async () => {
   expect(describe(await bot.read())).toEqual(["heir", "disputed: bot, heir"]);
 });
 
+test.each(KINDS)(
+  "a %s wallet's history names each proven address, unless several users have proved it",
+  async (kind) => {
+    const bot = await messenger.join("bot", { kind });
+    const former = await messenger.join("ann");
+    const ann = await messenger.join("ann", { seed: "new wallet" });
+    const zoe = await messenger.join("zoe");
+    await messenger.join("amy", { seed: "zoe" });
+    const bob = await messenger.join("bob");
+    await messenger.join("twin", { seed: "bot" });
+    await messenger.join("bot", { seed: "former bot" });
+    const [ofBot, ofFormer, ofAnn, ofZoe, ofAmy, , ofTwin, ofFormerBot] = messenger.messages;
+    for (const payer of [former, ann, zoe, bob]) await transfer(payer, bot.wallet.address);
+    await transfer(bot, former.wallet.address);
+    const listNames = async () => {
+      const { entries } = await bot.wallet.history({ contacts: bot.chat.contacts, limit: 5 });
+      return entries.map(({ counterparties }) => counterparties[0]?.contact).toReversed();
+    };
+
+    await bot.read([ofFormer!, ofZoe!, ofTwin!, ofFormerBot!, vouch("bob", bob), vouch("eve", ann)]);
+    await bot.chat.read("with ann", [ofAnn!]);
+    const { contacts } = bot.chat;
+    expect([...contacts.keys()]).toEqual(["ann", "zoe"]);
+    expect(await listNames()).toEqual(["ann", "ann", "zoe", undefined, "ann"]);
+    await bot.chat.read("group", [ofBot!, ofAnn!]);
+    expect(bot.chat.contacts).toBe(contacts);
+
+    await bot.chat.read("with amy", [ofAmy!]);
+    expect(await listNames()).toEqual(["ann", "ann", undefined, undefined, "ann"]);
+    await bot.chat.read("with amy", []);
+    expect(bot.chat.contacts).toEqual(contacts);
+  },
+);
+
 test("both lists state each payment's token", async () => {
   const bot = await messenger.join("bot");
   const ann = await messenger.join("ann");

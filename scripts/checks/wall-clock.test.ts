@@ -90,7 +90,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/sdk/src/network/wrong-clock.ts": 1,
   "packages/wallet/sdk/src/restore/plan-scan.ts": 1,
   "packages/wallet/client/src/chat/actions.ts": 1,
-  "packages/wallet/client/src/chat/ledger-view.ts": 1,
+  "packages/wallet/client/src/chat/ledger-view.ts": 2,
   "packages/wallet/client/src/service/verify-webhook.ts": 1,
 
   // Daily limits and deadlines that must outlast the process.

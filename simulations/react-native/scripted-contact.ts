@@ -44,7 +44,7 @@ export class ScriptedContact {
   publish(): Promise<string> {
     return this.inRoom(this.#user, async (_room, chat) => {
       const text = await chat.addressMessage();
-      await this.#backend.call(this.#user, "/profile", { text, address: this.#account.address });
+      await this.#backend.call(this.#user, "/profile", { text });
       return text;
     });
   }

@@ -6,7 +6,7 @@ import type { Chat } from "./chat/chat";
 import { ChatList } from "./chat/chat-list";
 import { DOMAIN } from "./config";
 import { PaymentRoom } from "./payments/payment-room";
-import { useIsAddressShared } from "./payments/profile";
+import { useContactAddresses, useIsAddressShared } from "./payments/profile";
 import { Button, Chip, Intro, Problem, Screen, useAction } from "./ui";
 import { WalletScreen } from "./wallet/wallet-screen";
 
@@ -26,13 +26,13 @@ export function Messenger(props: {
   const send = useCallback((name: string, text: string) => chat.send(name, "mobilecoin", text), [chat]);
   const payments = useChat(wallet, { domain: DOMAIN, user: me.name, send });
 
+  const addresses = useContactAddresses(payments, contacts);
   const isUnshared = useIsAddressShared(payments, me) === false && isCurrent;
   const isFirstWallet = me.profile.length === 0;
   const sharing = useAction();
   const share = () =>
     sharing.run(async () => {
-      if (payments)
-        await chat.backend.publishProfile(await payments.addressMessage(), String(wallet.address));
+      if (payments) await chat.backend.publishProfile(await payments.addressMessage());
     });
   // Any other wallet needs a tap, so that an old device cannot take the payments back.
   const sharesUnasked = isUnshared && isChosen && isFirstWallet && sharing.error === undefined;
@@ -41,7 +41,7 @@ export function Messenger(props: {
   }, [sharesUnasked]);
 
   if (page === "wallet")
-    return <WalletScreen wallet={wallet} people={contacts} onRemoved={onRemoved} onBack={goHome} />;
+    return <WalletScreen wallet={wallet} contacts={addresses} onRemoved={onRemoved} onBack={goHome} />;
   if (isUnshared && !sharesUnasked) {
     return (
       <Screen

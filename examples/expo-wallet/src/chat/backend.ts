@@ -7,8 +7,6 @@ export interface Contact {
   name: string;
   /** The address messages that the user has published, oldest first. */
   profile: string[];
-  /** The user's addresses, including replaced ones. They only name entries in the wallet's activity. */
-  addresses: string[];
 }
 
 export interface Message {
@@ -54,7 +52,7 @@ export function connectBackend(user: string) {
     fetchFogCredentials: () => call<{ username: string; password: string }>("/fog-credentials"),
     /** Returns null if the inbox still has this version. */
     fetchInbox: (version = "") => call<Inbox | null>(`/inbox?version=${version}`),
-    publishProfile: (text: string, address: string) => call("/profile", { text, address }),
+    publishProfile: (text: string) => call("/profile", { text }),
     post: ({ id, to, kind, content }: Message) =>
       call("/messages", { nonce: id.split("/")[1], to, kind, content }),
   };

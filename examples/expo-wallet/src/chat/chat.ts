@@ -21,7 +21,7 @@ export class Chat {
 
   private constructor(backend: Backend) {
     this.backend = backend;
-    this.inbox = { me: { name: backend.user, profile: [], addresses: [] }, contacts: [], messages: [] };
+    this.inbox = { me: { name: backend.user, profile: [] }, contacts: [], messages: [] };
     this.state = { ...this.inbox, isCurrent: false };
   }
 

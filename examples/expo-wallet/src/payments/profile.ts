@@ -13,3 +13,9 @@ export function useIsAddressShared(payments: Payments | undefined, me: Contact):
   // is never that of an older one.
   return useConversation(payments, `/profile/${me.profile.length}`, listProfileMessages(me))?.isAddressShared;
 }
+
+/** Returns each contact's proven addresses, even if the user has not opened their conversation. */
+export function useContactAddresses(payments: Payments | undefined, contacts: readonly Contact[]) {
+  useConversation(payments, "/contacts", contacts.flatMap(listProfileMessages));
+  return payments?.contacts;
+}

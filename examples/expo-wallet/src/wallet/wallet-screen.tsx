@@ -1,5 +1,6 @@
 import { useBalance, useHistory } from "@mobilecoin-ts/client/react";
 import {
+  type Chat,
   describeError,
   formatAmount,
   formatAmountParts,
@@ -8,7 +9,6 @@ import {
 } from "@mobilecoin-ts/client/react-native";
 import { useState } from "react";
 import { View } from "react-native";
-import type { Contact } from "../chat/backend";
 import { DEVNET_URL } from "../config";
 import {
   Button,
@@ -43,18 +43,12 @@ const LABELS = {
 
 export function WalletScreen(props: {
   wallet: NativeWallet;
-  people: readonly Contact[];
+  contacts: Chat["contacts"] | undefined;
   onRemoved: () => void;
   onBack: () => void;
 }) {
-  const { wallet, people, onRemoved, onBack } = props;
+  const { wallet, contacts, onRemoved, onBack } = props;
   const { balance, isLagging, error } = useBalance(wallet);
-  // A label has one address, so each of a contact's addresses gets its own label. Names contain no slash.
-  const contacts = new Map(
-    people.flatMap(({ name, addresses }) =>
-      addresses.map((code, index) => [`${name}/${index}`, code] as const),
-    ),
-  );
   const history = useHistory(wallet, { contacts });
   const [page, setPage] = useState<"send" | "receive" | "backup" | "remove">();
   const faucet = useAction();
@@ -126,7 +120,7 @@ export function WalletScreen(props: {
 }
 
 function describeEntry({ kind, amount, counterparties, isIncomplete }: HistoryEntry): string {
-  const contact = counterparties[0]?.contact?.split("/")[0];
+  const contact = counterparties[0]?.contact;
   if (isIncomplete) return "Balance changed";
   if (kind === "selfTransfer" && amount.value === 0n) return "Cancellation fee";
   if (contact === undefined) return LABELS[kind];

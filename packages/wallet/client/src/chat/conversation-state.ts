@@ -2,6 +2,7 @@
 
 import { type BookEntry, Books, listAddressEntries, listRequestEntries } from "./books.ts";
 import { type BubbleActions, type Drawn, drawDraft, drawMessage } from "./bubbles.ts";
+import type { Contacts } from "./contacts.ts";
 import type { LedgerView } from "./ledger-view.ts";
 import { MessageIndex } from "./message-index.ts";
 import type { Outbox } from "./outbox.ts";
@@ -16,6 +17,7 @@ interface StateOptions {
   readonly user: string;
   readonly ledger: LedgerView;
   readonly outbox: Outbox;
+  readonly contacts: Contacts;
   readonly createActions: (facts: Facts) => BubbleActions & ConversationMethods;
   /** Called when a result may be outdated. */
   readonly onOutdated: () => void;
@@ -45,10 +47,12 @@ export class ConversationState {
   constructor(options: StateOptions) {
     const { user, ledger } = options;
     this.#options = options;
-    const messages = new MessageIndex(user, {
+    const messages: MessageIndex = new MessageIndex(user, {
       onBubble: (id) => this.#markMessage(id),
-      onAddress: (hash) =>
-        this.#markBooks(name("paid by", hash), (observer) => listAddressEntries(this.facts, hash, observer)),
+      onAddress: (hash) => {
+        options.contacts.replace(options.id, hash, messages.listHolders(hash));
+        this.#markBooks(name("paid by", hash), (observer) => listAddressEntries(this.facts, hash, observer));
+      },
       onRequest: (id) =>
         this.#markBooks(name("paid for", id), async (observer) =>
           listRequestEntries(this.facts, id, observer),

@@ -12,9 +12,13 @@ export class LedgerView {
   readonly #sent = new TopicLists<SentEntry>();
   /** Whether each output's sender memo is authentic, by output id. */
   readonly #verdicts = new Map<string, boolean>();
+  /** The times for which an observer waits, in Unix milliseconds. */
+  readonly #deadlines = new Set<number>();
+  #nextDeadline = Number.POSITIVE_INFINITY;
   #position: LogPosition | undefined;
   #blockCount = 0n;
   #hasMissingRecords = false;
+  #cancellationCount = 0;
   #trustsFogByDefault = true;
 
   constructor(wallet: FlowWallet) {
@@ -31,9 +35,10 @@ export class LedgerView {
     const shown = this.#wallet.blockCount;
     const { chats } = this.#wallet[INTERNALS];
     const changes = await chats.readLedger(this.#position);
-    const { position, blockCount, hasMissingRecords, entries } = changes;
+    const { position, blockCount, hasMissingRecords, cancellationCount, entries } = changes;
     this.#trustsFogByDefault = changes.trustsFogByDefault;
     this.#topics.fire("update");
+    this.#fireDeadlines();
     // A restarted engine can be behind the state that the app has already shown.
     if (blockCount < shown && this.#position !== undefined) return;
 
@@ -43,11 +48,13 @@ export class LedgerView {
       this.#sent.clear();
       this.#topics.fireAll();
     }
-    if (blockCount !== this.#blockCount || hasMissingRecords !== this.#hasMissingRecords)
-      this.#topics.fire("block");
+    if (blockCount !== this.#blockCount) this.#topics.fire("block");
+    if (hasMissingRecords !== this.#hasMissingRecords) this.#topics.fire("missing records");
+    if (cancellationCount !== this.#cancellationCount) this.#topics.fire("cancellation");
     this.#position = position;
     this.#blockCount = blockCount;
     this.#hasMissingRecords = hasMissingRecords;
+    this.#cancellationCount = cancellationCount;
 
     for (const entry of entries) {
       if (entry.kind === "received") {
@@ -59,8 +66,6 @@ export class LedgerView {
       } else {
         this.#sent.add(name("block", entry.payee, entry.blockIndex), entry);
         if (entry.requestId) this.#sent.add(name("request", entry.payee, entry.requestId), entry);
-        // A cancellation pays nothing to the account itself, and does not name its key.
-        if (entry.amount.value === 0n) this.#topics.fire("cancellation");
       }
     }
   }
@@ -73,15 +78,31 @@ export class LedgerView {
 
   /** Returns whether Fog may have lost a payment to the account. */
   mayLackOutputs(observer: Observer): boolean {
-    this.#topics.observe("block", observer);
+    this.#topics.observe("missing records", observer);
     return this.#hasMissingRecords;
   }
 
   /** Returns whether the wall clock has reached a time in Unix milliseconds. */
   hasPassed(time: number, observer: Observer | undefined): boolean {
-    const hasPassed = time <= Date.now();
-    if (!hasPassed) this.#topics.observe("update", observer);
-    return hasPassed;
+    if (time <= Date.now()) return true;
+    this.#topics.observe(`time ${time}`, observer);
+    this.#deadlines.add(time);
+    this.#nextDeadline = Math.min(this.#nextDeadline, time);
+    return false;
+  }
+
+  /** Notifies the observers of the times that the wall clock has reached. */
+  #fireDeadlines(): void {
+    const now = Date.now();
+    if (now < this.#nextDeadline) return;
+    this.#nextDeadline = Number.POSITIVE_INFINITY;
+    for (const time of this.#deadlines) {
+      if (now < time) this.#nextDeadline = Math.min(this.#nextDeadline, time);
+      else {
+        this.#deadlines.delete(time);
+        this.#topics.fire(`time ${time}`);
+      }
+    }
   }
 
   findOutput(id: string, observer: Observer): ReceivedEntry | undefined {
@@ -130,6 +151,10 @@ export class LedgerView {
   /** Returns whether the synced outputs contain a cancellation of an idempotency key. */
   async isCancelled(key: string, observer: Observer): Promise<boolean> {
     this.#topics.observe("cancellation", observer);
-    return (await this.#wallet[INTERNALS].readSyncedKey(key)) === "cancelled";
+    if (this.#cancellationCount === 0) return false;
+    const isCancelled = await this.#wallet[INTERNALS].chats.isCancelled(key);
+    // The spend that confirms a cancellation can be found after its outputs.
+    if (isCancelled === undefined) this.#topics.observe("update", observer);
+    return isCancelled === true;
   }
 }

@@ -23,7 +23,7 @@ export interface Claim {
 }
 
 /** A member's claim, with the number of messages that show it. */
-interface Holder extends Claim {
+export interface Holder extends Claim {
   readonly member: string;
   count: number;
 }

@@ -19,6 +19,7 @@ import { type Topic, type Watch, watchChanges } from "../flow/change-feed.ts";
 import type { FlowWallet } from "../flow/flow-wallet.ts";
 import { getCancellations } from "../flow/payment-cancellation.ts";
 import { type ActionContext, createActions } from "./actions.ts";
+import { Contacts } from "./contacts.ts";
 import { ConversationState } from "./conversation-state.ts";
 import { LedgerView } from "./ledger-view.ts";
 import { Outbox } from "./outbox.ts";
@@ -76,6 +77,9 @@ export function openChat(wallet: OpenWallet | PageWallet, options: ChatOptions, 
     );
   const chat = new OpenChat(wallet, { domain, user }, async (id, text) => send(id, text));
   return {
+    get contacts() {
+      return chat.contacts;
+    },
     read: (id, messages) => chat.read(id, messages),
     addressMessage: () => chat.addressMessage(),
     subscribe: (listener) => chat.subscribe(listener),
@@ -86,6 +90,7 @@ export function openChat(wallet: OpenWallet | PageWallet, options: ChatOptions, 
 class OpenChat implements Chat {
   readonly #context: ActionContext;
   readonly #ledger: LedgerView;
+  readonly #contacts: Contacts;
   readonly #conversations = new Map<string, ConversationState>();
   readonly #outdated = new Set<string>();
   readonly #listeners = new Set<(changedIds: readonly string[]) => void>();
@@ -113,9 +118,14 @@ class OpenChat implements Chat {
       readTime: () => Math.max(Date.now(), Math.min(this.#ownTime + 1, Number.MAX_SAFE_INTEGER)),
     };
     this.#ledger = new LedgerView(wallet);
+    this.#contacts = new Contacts(identity.user);
     this.#detach = getCancellations(wallet).attach(true);
     this.#watch = watchChanges(wallet, (topic) => this.#onTopic(topic));
     void this.#watch.follow("poll", "block", "outputs", "payments").then(() => this.#onTopic("payments"));
+  }
+
+  get contacts(): Chat["contacts"] {
+    return this.#contacts.byUser;
   }
 
   async read(id: string, messages: readonly ChatMessage[]): Promise<Conversation> {
@@ -172,6 +182,7 @@ class OpenChat implements Chat {
       id,
       user: identity.user,
       ledger: this.#ledger,
+      contacts: this.#contacts,
       outbox,
       createActions: (facts) => createActions(this.#context, id, facts),
       onOutdated: () => this.#outdated.add(id),

@@ -180,6 +180,12 @@ export interface Conversation {
 /** The payments of one user in a messenger. It keeps the wallet synced until it is closed. */
 export interface Chat {
   /**
+   * The addresses that each other user has proved in the conversations that were read, including replaced ones. Pass it as
+   * `contacts` to `wallet.history` or `useHistory`. An address that several users have proved is omitted. The map changes
+   * only during `read`, and is the same object if nothing has changed.
+   */
+  readonly contacts: ReadonlyMap<string, readonly string[]>;
+  /**
    * Returns a conversation's payments, without using the network.
    *
    * @param id The conversation's id, which the chat passes to `send`.

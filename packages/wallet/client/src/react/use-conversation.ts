@@ -9,6 +9,7 @@ interface Result {
   readonly chat: Chat;
   readonly id: string;
   readonly conversation?: Conversation;
+  readonly contacts?: Chat["contacts"];
   readonly mistake?: unknown;
 }
 
@@ -18,7 +19,7 @@ function isMistake(error: unknown): boolean {
 }
 
 /**
- * Returns the payments in a conversation, and renders again whenever they change.
+ * Returns the payments in a conversation, and renders again whenever they change, or its messages change `chat.contacts`.
  *
  * @param chat The result of `openChat`, or undefined while the wallet is opening.
  * @param id The conversation's id.
@@ -59,8 +60,10 @@ export function useConversation(
       clearTimeout(timer);
       try {
         const conversation = await chat.read(id, messages);
-        if (isActive)
-          setResult((shown) => (shown?.conversation === conversation ? shown : { chat, id, conversation }));
+        const { contacts } = chat;
+        const isShown = (shown?: Result) =>
+          shown?.conversation === conversation && shown.contacts === contacts;
+        if (isActive) setResult((shown) => (isShown(shown) ? shown : { chat, id, conversation, contacts }));
       } catch (error) {
         if (!isActive) return;
         if (isMistake(error)) setResult({ chat, id, mistake: error });

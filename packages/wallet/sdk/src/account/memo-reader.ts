@@ -114,8 +114,8 @@ interface Claim {
  */
 export class MemoReader {
   readonly #account: AccountKeys;
-  readonly #contacts: ReadonlyMap<string, PublicAddress>;
-  readonly #names: ReadonlyMap<string, string>;
+  /** The contacts by address hash, in hex. */
+  readonly #contacts: ReadonlyMap<string, { readonly name: string; readonly address: PublicAddress }>;
   readonly #firstUnverified: ReadonlyMap<bigint, BlockIndex>;
   readonly #unclaimed: readonly FoundTxOut[];
   #changeHash: Uint8Array | undefined;
@@ -126,15 +126,14 @@ export class MemoReader {
    */
   constructor(
     account: AccountKeys,
-    contacts: ReadonlyMap<string, PublicAddress>,
+    contacts: Iterable<readonly [name: string, address: PublicAddress]>,
     unverified: readonly UnverifiedTxOut[],
     unclaimed: readonly FoundTxOut[] = [],
   ) {
     this.#unclaimed = unclaimed;
     this.#account = account;
-    this.#contacts = contacts;
-    this.#names = new Map(
-      [...contacts].map(([name, address]) => [bytesToHex(shortAddressHash(address)), name]),
+    this.#contacts = new Map(
+      [...contacts].map(([name, address]) => [bytesToHex(shortAddressHash(address)), { name, address }]),
     );
     this.#firstUnverified = new Map(
       unverified.map(({ amount, blockIndex }) => [amount.tokenId, blockIndex] as const).reverse(),
@@ -143,7 +142,7 @@ export class MemoReader {
 
   /** Returns the counterparty with this address hash, named if it is a contact. */
   identify(addressHash: Uint8Array): Counterparty {
-    return { addressHash, contact: this.#names.get(bytesToHex(addressHash)) };
+    return { addressHash, contact: this.#contacts.get(bytesToHex(addressHash))?.name };
   }
 
   /** Returns whether a block may have spent outputs of this token whose key images are unknown. */
@@ -318,7 +317,7 @@ export class MemoReader {
     const { memo } = output;
     if (memo === undefined || !("senderHash" in memo)) return undefined;
     const claimed = this.identify(memo.senderHash);
-    const address = claimed.contact === undefined ? undefined : this.#contacts.get(claimed.contact);
+    const address = this.#contacts.get(bytesToHex(memo.senderHash))?.address;
     if (address === undefined) return claimed;
     // View keys cannot verify the MAC, so do not attribute the payment to a contact.
     if (!(this.#account instanceof AccountKey)) return { ...claimed, contact: undefined };

@@ -1,6 +1,8 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentContext } from "../payments/context.ts";
+import { readSyncedKey } from "../payments/evidence/synced-key.ts";
+import { listLocks } from "../payments/model/lock.ts";
 import { isPaidBy } from "../payments/sender.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
@@ -113,6 +115,16 @@ export class ChatBackend {
       const output = outputs.received(key);
       return sender !== undefined && output !== undefined && isPaidBy(this.#context.account, output, sender);
     });
+  }
+
+  /** Returns whether the synced outputs contain a cancellation of an idempotency key, or undefined if they do not decide yet. */
+  async isCancelled(key: string): Promise<boolean | undefined> {
+    const { account, pipeline } = this.#context;
+    // Most keys are unused. A cancelled key has its first lock, which is much cheaper to look up than the key's state.
+    const [firstLock] = listLocks(account, key);
+    if ((await pipeline.ledger.findOwn(firstLock!)) === undefined) return false;
+    const state = await readSyncedKey(account, pipeline.ledger, key);
+    return state === "contested" ? undefined : state === "cancelled";
   }
 
   async listDrafts(identity: ChatIdentity): Promise<readonly string[]> {

@@ -10,7 +10,7 @@ import {
 } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import { hasSenderMemo, paymentRequestIdOf, statedPayment } from "../account/memo-reader.ts";
+import { hasSenderMemo, paymentRequestIdOf, readChangeMemo, statedPayment } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { requireSpendKey } from "../signing/account-keys.ts";
@@ -23,6 +23,7 @@ interface Epoch {
   readonly seen: Set<string>;
   /** The outputs that have been reported since. Over Fog, some are in blocks that the wallet has not finished syncing. */
   waiting: UnverifiedTxOut[];
+  cancellationCount: number;
 }
 
 export class LedgerLog {
@@ -61,6 +62,7 @@ export class LedgerLog {
         position: { epoch: epoch.id, count: epoch.entries.length },
         blockCount,
         hasMissingRecords: coverage.hasMissingRecords === true,
+        cancellationCount: epoch.cancellationCount,
         entries: epoch.entries.slice(previous?.epoch === epoch.id ? previous.count : 0),
       };
     });
@@ -68,7 +70,13 @@ export class LedgerLog {
 
   async #startEpoch(): Promise<void> {
     const { source, random } = this.#context;
-    const epoch: Epoch = { id: bytesToHex(random(16)), entries: [], seen: new Set(), waiting: [] };
+    const epoch: Epoch = {
+      id: bytesToHex(random(16)),
+      entries: [],
+      seen: new Set(),
+      waiting: [],
+      cancellationCount: 0,
+    };
     this.#epoch = epoch;
     this.#unwatch?.();
     this.#unwatch = source.outputs.watch(({ state, output }) => {
@@ -84,7 +92,8 @@ export class LedgerLog {
     }
   }
 
-  #addOutput({ seen, entries }: Epoch, output: UnverifiedTxOut): void {
+  #addOutput(epoch: Epoch, output: UnverifiedTxOut): void {
+    const { seen, entries } = epoch;
     const { txOut, subaddressIndex, memo, amount, blockIndex, receivedAt: time } = output;
     const id = bytesToHex(txOut.publicKey);
     if (seen.has(id)) return;
@@ -105,8 +114,12 @@ export class LedgerLog {
         amount: { value: amount.value, tokenId },
       });
     }
-    const stated = subaddressIndex === CHANGE_SUBADDRESS ? statedPayment(memo) : undefined;
-    if (stated?.recipients === 1 && stated.recipientHash !== undefined) {
+
+    const stated = statedPayment(readChangeMemo(output));
+    if (stated?.recipients !== 1) return;
+    // A cancellation pays 0, and its change can go to any subaddress. A forged memo only causes a needless check.
+    if (stated.amount === 0n) epoch.cancellationCount++;
+    if (subaddressIndex === CHANGE_SUBADDRESS && stated.recipientHash !== undefined) {
       const payee = bytesToHex(stated.recipientHash);
       entries.push({ ...common, kind: "sent", payee, amount: { value: stated.amount, tokenId } });
     }

@@ -162,6 +162,8 @@ export interface LedgerChanges {
   readonly blockCount: BlockCount;
   /** Whether Fog may have lost a payment, so that its absence proves nothing. */
   readonly hasMissingRecords: boolean;
+  /** The number of outputs that may be the change of a cancellation. Their memos do not name the key. */
+  readonly cancellationCount: number;
   /** The entries since the previous position, or all of them if the epoch has changed. */
   readonly entries: readonly LedgerEntry[];
 }

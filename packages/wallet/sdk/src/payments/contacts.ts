@@ -21,13 +21,15 @@ export function readContact(contact: PublicAddress | string | undefined, subject
   }
 }
 
-/** Decodes the addresses of named contacts. Throws the same errors as `readContact`. */
+/** Returns each address of the named contacts with its name. Throws the same errors as `readContact`. */
 export function readContacts(
-  contacts: ReadonlyMap<string, PublicAddress | string>,
-): ReadonlyMap<string, PublicAddress> {
+  contacts: ReadonlyMap<string, PublicAddress | string | readonly (PublicAddress | string)[]>,
+): readonly (readonly [name: string, address: PublicAddress])[] {
   if (typeof contacts?.[Symbol.iterator] !== "function")
     throw new SdkError("InvalidPayment", "expected contacts to be a Map from names to addresses");
-  return new Map([...contacts].map(([name, code]) => [name, readContact(code, `the contact "${name}"`)]));
+  return [...contacts].flatMap(([name, codes]) =>
+    [codes].flat().map((code) => [name, readContact(code, `the contact "${name}"`)] as const),
+  );
 }
 
 /** Returns whether an address is any of the account's subaddresses, tracked or not. */
