@@ -45,6 +45,18 @@ test("follows the messages and the ledger, with an array that is not memoized", 
   expect(app.renders.length).toBeLessThan(20);
 });
 
+test("renders again if a message changes only the contacts", async () => {
+  const { messages, alice } = await openRoom();
+  const other = await openRoom();
+  const app = mount(
+    () => useConversation(alice.chat, "room", [...messages]) && alice.chat.contacts.get("bob"),
+  );
+  await poll(() => app.now).toHaveLength(1);
+  messages.push({ ...other.messages[1]!, id: "another wallet" });
+  app.render();
+  await poll(() => app.now).toHaveLength(2);
+});
+
 test("never returns the previous conversation for another id or chat", async () => {
   const { messages, alice } = await openRoom();
   let props: { chat?: Chat; id: string } = { chat: alice.chat, id: "room" };
