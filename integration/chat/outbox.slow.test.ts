@@ -108,9 +108,10 @@ test("a payment that was confirmed offline has failed, and giving it up is free"
   expect(failed).toMatchObject({ status: "failed", amount: mob(2n), error: { message: "offline" } });
 
   await messenger.join("bob", { seed: "new wallet" });
-  expect(Object.keys((await alice.listBubbles())[0]!.actions)).toEqual(["cancel"]);
-  await expect(failed?.actions.review?.()).rejects.toThrow("another wallet");
+  expect(Object.keys((await alice.listBubbles())[0]!.actions)).toEqual(["review", "cancel"]);
+  const retry = await failed?.actions.review?.();
   await failed?.actions.cancel?.();
+  await expect(retry?.confirm()).rejects.toThrow("has ended");
   expect([await alice.listBubbles(), await listDrafts(alice), await readTotal(alice)]).toEqual([
     [],
     [],
@@ -234,9 +235,10 @@ test("a tab cannot remove a draft that another tab is paying again", async () =>
   const save = tab.wallet[INTERNALS].chats.saveDraft.bind(tab.wallet[INTERNALS].chats);
   const states: unknown[] = [];
   vi.spyOn(tab.wallet[INTERNALS].chats, "saveDraft").mockImplementation(async (...call) => {
-    await save(...call);
+    const isStored = await save(...call);
     await chats.removeDraft(ALICE, "rent", stopped?.revision ?? "");
     states.push(await chats.readDraft(ALICE, "rent"));
+    return isStored;
   });
   await tab.pay("bob", "2 MOB", "rent");
   expect(states.at(-1)).toMatchObject({ outcome: "unknown" });
@@ -264,7 +266,7 @@ test("a call that has stored no transaction yet is pending in another tab", asyn
   const saving = Promise.withResolvers<void>();
   const saveDraft = alice.wallet[INTERNALS].chats.saveDraft.bind(alice.wallet[INTERNALS].chats);
   vi.spyOn(alice.wallet[INTERNALS].chats, "saveDraft").mockImplementation((identity, draft) =>
-    saveDraft(identity, draft).then(() => saving.promise),
+    saveDraft(identity, draft).finally(() => saving.promise),
   );
   const confirmed = review.confirm();
   await poll(() => tab.listBubbles()).toHaveLength(1);

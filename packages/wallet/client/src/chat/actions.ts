@@ -8,6 +8,7 @@ import {
   MAX_NOTE_LENGTH,
   MAX_USER_LENGTH,
   type MessageFields,
+  type Party,
   requireCompleteKey,
   SdkError,
 } from "@mobilecoin-ts/sdk/internal/values";
@@ -29,7 +30,8 @@ export interface ActionContext
 const OBSTACLES = {
   missing:
     "the conversation has no address or request from this user; pass its messages to `read`, or send a gift code",
-  replaced: "this user has chosen another wallet; start a new payment",
+  replaced:
+    "this user has chosen another wallet; review the payment again with the same idempotency key, or ask for a new request",
   replacedElsewhere:
     "this user has shared another address in another conversation, or in a message that is no longer loaded; ask them to share their current address in this conversation, and to send any request again",
   payerReplaced: "this request is for another of the payer's wallets; ask for a new request",
@@ -50,6 +52,10 @@ function invalid(message: string): SdkError {
   return new SdkError("InvalidPayment", message);
 }
 
+function requireOtherAccount(address: Party | undefined): void {
+  if (address?.isOwnAccount) throw invalid("this user's address belongs to this wallet's own account");
+}
+
 export function createActions(
   chat: ActionContext,
   conversation: string,
@@ -57,7 +63,6 @@ export function createActions(
 ): BubbleActions & ConversationMethods {
   const { wallet, identity, outbox } = chat;
   const requireOpen = async (order: Order) => {
-    chat.closing.throwIfAborted();
     await chat.settled();
     const obstacle = findObstacle(facts, order);
     if (obstacle !== undefined) throw refuse(obstacle);
@@ -101,7 +106,7 @@ export function createActions(
       const note = text ?? "";
       const { from } = (await readMember(to, note)) ?? {};
       if (from === undefined) throw refuse("missing");
-      if (from.isOwnAccount) throw invalid("this user's address belongs to this wallet's own account");
+      requireOtherAccount(from);
       const key = idempotencyKey ?? createIdempotencyKey();
       const isNewKey = key !== idempotencyKey;
       const order = { key, isNewKey, conversation, to, toAddress: from.code, amount, note };
@@ -172,7 +177,19 @@ export function createActions(
 
     async reviewDraft(key) {
       const { state, sender } = findItem(key);
-      return reviewOrder(context, { ...state.draft, isNewKey: false }, sender);
+      const { draft, hasCall } = state;
+      await chat.settled();
+      const current = draft.request === undefined ? facts.messages.findAddress(draft.to) : undefined;
+      const order = { ...draft, toAddress: current?.from.code ?? draft.toAddress, isNewKey: false };
+      if (hasCall && order.toAddress === draft.toAddress) return reviewOrder(context, order, sender);
+
+      requireOtherAccount(current?.from);
+      // A review that was open during a cancellation must not reopen the payment.
+      const requireUncancelled = async (checked: Order) => {
+        findItem(key);
+        await context.requirePayable(checked);
+      };
+      return reviewOrder({ ...context, requirePayable: requireUncancelled }, order);
     },
 
     async cancelDraft(key, args) {

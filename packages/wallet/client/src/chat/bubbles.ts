@@ -134,7 +134,9 @@ export function drawDraft(
     needsReview: flow.nextStep === "approveFee",
   });
   // A retry needs a review, because only `confirm` pays.
-  const canReview = allowed.some((action) => action !== "cancel") && !findObstacle(facts, draft, observer);
+  const obstacle = findObstacle(facts, draft, observer);
+  const canRedirect = obstacle === "replaced" && request === undefined && outcome === "unpaid";
+  const canReview = allowed.some((action) => action !== "cancel") && (obstacle === undefined || canRedirect);
   const status = ({ paid: "paid", unknown: "pending", unpaid: "failed" } as const)[outcome];
   const bubble: Bubble = {
     ...BLANK,

@@ -165,15 +165,16 @@ class OpenChat implements Chat {
   }
 
   async close(): Promise<void> {
-    if (this.#closing.signal.aborted) return;
+    const { outbox, settled } = this.#context;
+    if (this.#closing.signal.aborted) return outbox.close();
     const message =
-      "the chat was closed; a confirmed payment continues, and the next chat on this store announces it";
+      "the chat was closed; a confirmed payment continues while the wallet is open, and the next chat on this store " +
+      "announces it, or shows it as failed";
     this.#closing.abort(new SdkError("OutcomeUnknown", message, { data: { outcome: "unknown" } }));
-    this.#context.outbox.close();
     this.#watch.stop();
     this.#detach();
     this.#listeners.clear();
-    await this.#context.settled();
+    await Promise.all([outbox.close(), settled()]);
   }
 
   #addConversation(id: string): ConversationState {

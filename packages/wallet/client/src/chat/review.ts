@@ -7,6 +7,9 @@ import {
   checkAction,
   type Draft,
   INTERNALS,
+  type PaidPayout,
+  type Payout,
+  readKeyRejection,
   SdkError,
 } from "@mobilecoin-ts/sdk/internal/values";
 import { type ExternalStore, toError } from "../flow/external-store.ts";
@@ -55,20 +58,20 @@ const OTHER_WALLET = new SdkError(
 function waitFor<State>(
   store: ExternalStore<State>,
   isDone: (state: State) => boolean,
-  closing: AbortSignal,
+  closing?: AbortSignal,
 ) {
   return new Promise<State>((resolve, reject) => {
     const check = () => {
       const state = store.read();
-      if (!closing.aborted && !isDone(state)) return;
+      if (!closing?.aborted && !isDone(state)) return;
       unsubscribe();
-      closing.removeEventListener("abort", check);
-      if (closing.aborted) reject(closing.reason);
+      closing?.removeEventListener("abort", check);
+      if (closing?.aborted) reject(closing.reason);
       else resolve(state);
     };
     // A store may notify before `subscribe` has returned.
     const unsubscribe = store.subscribe(() => queueMicrotask(check));
-    closing.addEventListener("abort", check);
+    closing?.addEventListener("abort", check);
     check();
   });
 }
@@ -83,9 +86,10 @@ export async function reviewOrder(
   order: Order,
   saved?: PaymentSender,
 ): Promise<Review> {
-  const { wallet, closing } = context;
+  const { wallet, identity, outbox, closing } = context;
   const { key, to, request, toAddress, amount } = order;
   const payee: Payee = { to: request?.code ?? toAddress, amount };
+  closing.throwIfAborted();
   await context.requireOpen(order);
 
   let beforeStoring: (() => Promise<void>) | undefined;
@@ -100,7 +104,7 @@ export async function reviewOrder(
 
   // The quote has synced. It may have failed only because the key's payment has spent the funds.
   const earlier = order.isNewKey ? undefined : await findEarlier(context, order, payee);
-  if (earlier?.outcome === "paid") {
+  if (typeof earlier === "object") {
     const nothing = { value: 0n, tokenId: earlier.tokenId };
     const paid = { ...nothing, value: earlier.amount };
     return {
@@ -121,21 +125,51 @@ export async function reviewOrder(
     ...quote.amount,
     idempotencyKey: key,
   });
-  const pay = async () => {
+  let hasDraft = false;
+  /** Starts the payment, and resolves when it has a draft or its call has ended. Returns the payment if the key has since paid. */
+  const start = async (): Promise<PaidPayout | undefined> => {
+    const { chats } = wallet[INTERNALS];
     await context.requirePayable(order);
+    if (earlier === "needsRedirect") {
+      const state = await chats.redirectPayout(identity, toPayout(context, order));
+      if (state.kind === "paid") return state.payment;
+    }
+
     const draft = { ...order, amount: quote.amount, time: context.readTime() };
     // No save may finish after the transaction is stored, because it could restore a draft that has been announced.
     const saves = new TaskQueue();
-    let hasSaved = false;
-    const save = () => {
-      hasSaved = true;
-      return saves.run(() => wallet[INTERNALS].chats.saveDraft(context.identity, draft));
+    const save = async () => {
+      const isStored = await chats.saveDraft(identity, draft);
+      hasDraft ||= isStored;
     };
-    beforeStoring = () => context.requirePayable(order).then(save);
+    beforeStoring = () => context.requirePayable(order).then(() => saves.run(save));
     reviewer.confirm();
     const refusal = reviewer.read().error;
     if (refusal !== undefined) throw refusal;
-    return follow(context, sender, key, async () => (hasSaved ? undefined : save()));
+    outbox.setError(key, undefined);
+
+    // The draft is saved as soon as its call is, so that it has a bubble even offline.
+    await sender.whenSaved();
+    try {
+      await saves.run(async () => (hasDraft ? undefined : save()));
+      await outbox.refresh([key]);
+    } catch {
+      // The save before the transaction is stored fails the payment, and the next poll repeats a failed read.
+    }
+    return undefined;
+  };
+  const pay = async () => {
+    if (closing.aborted) throw describeUnsent(order, undefined);
+    const paid = await outbox.keepOpenFor(start()).catch((error: unknown) => {
+      throw closing.aborted ? describeUnsent(order, error) : error;
+    });
+    if (paid !== undefined) return paid;
+    // Without a draft, the next chat would not show the payment, so only its call can tell what happens.
+    if (closing.aborted && !hasDraft) {
+      const { error } = await waitFor(sender, ({ status }) => status !== "pending");
+      if (error !== undefined && !hasDraft) throw describeUnsent(order, error);
+    }
+    return follow(context, sender, key);
   };
   let paying: ReturnType<typeof pay> | undefined;
   const confirm: Review["confirm"] = (...args: readonly unknown[]) => {
@@ -154,35 +188,43 @@ export async function reviewOrder(
   return { to, ...quote, warning, isPaid: false, confirm };
 }
 
-/** Returns the payment that the order's key has made, even if it went to a wallet that the member has since replaced. */
-async function findEarlier({ wallet, listAddresses }: ReviewContext, order: Order, payee: Payee) {
-  const check = (terms: Payee) => wallet.checkPayment(terms, { idempotencyKey: order.key });
+function toPayout({ listAddresses }: ReviewContext, { key, to, toAddress, amount }: Order): Payout {
+  return { key, to, toAddress, amount, knownAddresses: listAddresses(to) };
+}
+
+/**
+ * Returns the payment that the order's key has made, even if it went to a wallet that the member has since replaced. If it
+ * has only failed to pay such a wallet, the result is `needsRedirect`.
+ */
+async function findEarlier(
+  context: ReviewContext,
+  order: Order,
+  payee: Payee,
+): Promise<PaidPayout | "needsRedirect" | undefined> {
+  const { wallet, identity } = context;
   try {
-    return await check(payee);
+    const payment = await wallet.checkPayment(payee, { idempotencyKey: order.key });
+    return payment?.outcome === "paid" ? payment : undefined;
   } catch (error) {
-    if (!(error instanceof SdkError && error.is("IdempotencyKeyReused")) || order.request) throw error;
-    for (const to of listAddresses(order.to)) {
-      // The first error describes the caller's terms.
-      const payment = await check({ to, amount: order.amount }).catch(() => undefined);
-      if (payment?.outcome === "paid") return payment;
-    }
-    throw error;
+    if (readKeyRejection(error) !== "otherTerms" || order.request) throw error;
+    const state = await wallet[INTERNALS].chats.checkPayout(identity, toPayout(context, order));
+    if (state.kind === "otherTerms") throw error;
+    return state.kind === "paid" ? state.payment : "needsRedirect";
   }
 }
 
-/** Waits for a confirmed payment. Its draft is saved as soon as its call is, so that it has a bubble even offline. */
-async function follow(
-  { outbox, closing }: ReviewContext,
-  sender: PaymentSender,
-  key: string,
-  save: () => Promise<void>,
-) {
-  outbox.setError(key, undefined);
-  await waitFor(sender, ({ status, payment }) => status !== "pending" || payment !== undefined, closing);
-  // If this fails, the save before the transaction is stored fails the payment.
-  await save()
-    .then(() => outbox.refresh([key]))
-    .catch(() => {});
+/** Returns the error for a confirmation that the closing of the chat or the wallet has preceded. */
+function describeUnsent({ key, isNewKey }: Order, cause: unknown): SdkError {
+  return new SdkError(
+    "InvalidPayment",
+    "the chat was closed before it could store this payment, so this call sent nothing; review it again in an open chat",
+    // The app's key may have an earlier transaction.
+    { cause, data: { reason: "wrongState", outcome: isNewKey ? "unpaid" : "unknown", idempotencyKey: key } },
+  );
+}
+
+/** Waits until a started payment is in the ledger, and its message has been passed to `send`. */
+async function follow({ outbox, closing }: ReviewContext, sender: PaymentSender, key: string) {
   try {
     const { payment, error } = await waitFor(sender, ({ status }) => status !== "pending", closing);
     if (error !== undefined || payment === undefined) throw error;

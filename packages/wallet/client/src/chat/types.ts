@@ -214,6 +214,9 @@ export interface Chat {
    * @returns A function that unsubscribes the listener.
    */
   subscribe(listener: (changedIds: readonly string[]) => void): () => void;
-  /** Stops syncing and announcing. A confirmed payment continues in the wallet, and the next chat announces it. */
+  /**
+   * Stops syncing and announcing, and resolves when every confirmed payment is in the store, so await it before you close the
+   * wallet. Those payments continue while the wallet is open. The next chat announces each one, or shows it as `failed`.
+   */
   close(): Promise<void>;
 }

@@ -103,6 +103,7 @@ export class PaymentSender extends ExternalStore<SenderState> {
   #wasReportedUnknown = false;
   /** Increases with each read, call and reset, so that the result of an older read is dropped. */
   #generation = 0;
+  #saving = Promise.resolve();
 
   constructor(wallet: FlowWallet, appKey: string | undefined) {
     super(IDLE);
@@ -131,6 +132,11 @@ export class PaymentSender extends ExternalStore<SenderState> {
 
   get nextKey(): string | undefined {
     return this.read().status === "unknown" ? this.#key : this.#appKey;
+  }
+
+  /** Resolves when the latest call has been saved or has ended. */
+  whenSaved(): Promise<void> {
+    return this.#saving;
   }
 
   readonly readSaved = async () => {
@@ -242,12 +248,21 @@ export class PaymentSender extends ExternalStore<SenderState> {
       attestationError: undefined,
     });
     void this.#follow(true);
-    const result = await send({ check, onSaved: () => void this.#refresh() }).then(
+    let endSaving = () => {};
+    this.#saving = new Promise((resolve) => {
+      endSaving = resolve;
+    });
+    const onSaved = () => {
+      endSaving();
+      void this.#refresh();
+    };
+    const result = await send({ check, onSaved }).then(
       (sent) => this.#describe({ payment: sent }),
       (error: unknown) => this.#describeFailure(key, error),
     );
     this.#calls--;
     this.update(result);
+    endSaving();
     await this.#refresh();
   }
 

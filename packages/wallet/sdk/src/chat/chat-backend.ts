@@ -22,19 +22,23 @@ import type {
   MemberFacts,
   MessageFields,
   MessageInput,
+  Payout,
+  PayoutState,
   ReadMessage,
 } from "./model.ts";
+import { Payouts } from "./payouts.ts";
 
 interface Parts {
   readonly format: MessageFormat;
   readonly drafts: Drafts;
+  readonly payouts: Payouts;
   readonly log: LedgerLog;
 }
 
 /**
- * @internal The part of a chat that needs the account's keys or its store, and therefore runs with the wallet. No method
- * uses the network, and each one is safe to repeat, so a restarted engine needs no state from the one before it. Each one
- * throws `SpendKeyNeeded` if the wallet is view-only.
+ * @internal The part of a chat that needs the account's keys or its store, and therefore runs with the wallet. Only a payout's
+ * methods use the network. Each method is safe to repeat, so a restarted engine needs no state from the one before it. Each
+ * one throws `SpendKeyNeeded` if the wallet is view-only.
  */
 export class ChatBackend {
   readonly #context: PaymentContext;
@@ -62,7 +66,8 @@ export class ChatBackend {
     if (this.#created !== undefined) return this.#created;
     const format = new MessageFormat(requireSpendKey(this.#context.account));
     const drafts = new Drafts(this.#context, this.#records, format);
-    this.#created = { format, drafts, log: new LedgerLog(this.#context, this.#readOutputs) };
+    const payouts = new Payouts(this.#context, this.#records);
+    this.#created = { format, drafts, payouts, log: new LedgerLog(this.#context, this.#readOutputs) };
     return this.#created;
   }
 
@@ -135,8 +140,16 @@ export class ChatBackend {
     return this.#parts.drafts.read(identity, key);
   }
 
-  async saveDraft(identity: ChatIdentity, draft: Draft): Promise<void> {
+  async saveDraft(identity: ChatIdentity, draft: Draft): Promise<boolean> {
     return this.#parts.drafts.save(identity, draft);
+  }
+
+  async checkPayout(identity: ChatIdentity, payout: Payout): Promise<PayoutState> {
+    return this.#parts.payouts.check(identity, payout);
+  }
+
+  async redirectPayout(identity: ChatIdentity, payout: Payout): Promise<PayoutState> {
+    return this.#parts.payouts.redirect(identity, payout);
   }
 
   async removeDraft(identity: ChatIdentity, key: string, revision: string): Promise<void> {

@@ -42,7 +42,7 @@ function nameIdentity({ domain, user }: ChatIdentity): string {
   return JSON.stringify([domain, user]);
 }
 
-function nameDraft(identity: ChatIdentity, key: string): string {
+export function nameDraft(identity: ChatIdentity, key: string): string {
   return `${nameIdentity(identity)} ${key}`;
 }
 

@@ -7,7 +7,7 @@
  */
 import { addressesEqual } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { readSavedCall } from "../payments/calls/saved-calls.ts";
+import { readSavedCall, type SavedCall } from "../payments/calls/saved-calls.ts";
 import { findCancellation } from "../payments/calls/saved-cancellations.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { readSyncedKey } from "../payments/evidence/synced-key.ts";
@@ -21,8 +21,9 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import { findDraft, updateDraft } from "./draft-records.ts";
 import type { MessageFormat } from "./message-format.ts";
 import type { ChatIdentity, Draft, DraftState } from "./model.ts";
+import { addPayee } from "./payee-records.ts";
 
-type Progress = Omit<DraftState, "draft" | "revision">;
+type Progress = Omit<DraftState, "draft" | "revision" | "hasCall">;
 
 export class Drafts {
   readonly #context: PaymentContext;
@@ -35,18 +36,24 @@ export class Drafts {
     this.#format = format;
   }
 
-  /** Stores a draft if its key has an unpaid call with its terms. A repeated call keeps the first conversation and note. */
-  async save(identity: ChatIdentity, draft: Draft): Promise<void> {
+  /**
+   * Stores a draft if its key has an unpaid call with its terms, and returns whether it did. A repeated call keeps the first
+   * conversation and note.
+   */
+  async save(identity: ChatIdentity, draft: Draft): Promise<boolean> {
     const { pipeline, random } = this.#context;
     const saved = await readSavedCall(this.#context, this.#records, draft.key);
     if (saved === undefined || saved.payment.outcome === "paid" || !this.#hasTerms(draft, saved.payment))
-      return;
+      return false;
     const revision = bytesToHex(random(16));
     await updateDraft(this.#records, identity, draft.key, (known) => ({
       draft: known !== undefined && this.#hasTerms(known.draft, saved.payment) ? known.draft : draft,
       revision,
     }));
+    const stored = await findDraft(this.#records, identity, draft.key);
+    if (stored !== undefined) await addPayee(this.#records, identity, stored.draft);
     await pipeline.journal.announce(draft.key);
+    return true;
   }
 
   /** Removes a draft that `read` has reported as finished, unless a call has saved it since. */
@@ -60,13 +67,15 @@ export class Drafts {
   /** Returns a draft and its payment's state, without using the network. */
   async read(identity: ChatIdentity, key: string): Promise<DraftState | undefined> {
     const stored = await findDraft(this.#records, identity, key);
-    return stored && { ...stored, ...(await this.#readProgress(identity, stored.draft)) };
+    if (stored === undefined) return undefined;
+    const saved = await readSavedCall(this.#context, this.#records, key);
+    const hasCall = saved !== undefined && this.#hasTerms(stored.draft, saved.payment);
+    return { ...stored, hasCall, ...(await this.#readProgress(identity, stored.draft, saved)) };
   }
 
-  async #readProgress(identity: ChatIdentity, draft: Draft): Promise<Progress> {
+  async #readProgress(identity: ChatIdentity, draft: Draft, saved: SavedCall | undefined): Promise<Progress> {
     const { account, pipeline } = this.#context;
     const { key, request, time } = draft;
-    const saved = await readSavedCall(this.#context, this.#records, key);
     const record = await pipeline.journal.find(key);
     const isRunning = saved?.mayBeRunning === true;
     const { outcome, reason } = decideOutcome(record && describeProgress(record), { isRunning });

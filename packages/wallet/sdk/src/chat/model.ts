@@ -1,6 +1,8 @@
 /** The values that a wallet returns to a chat. They are plain data, so that they can leave a worker, and contain no private key. */
 import type { Amount, BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
+import type { AmountLike } from "../payments/model/arguments.ts";
 import type { PaymentOutcome } from "../payments/model/outcome.ts";
+import type { Payment } from "../payments/payment.ts";
 
 /** A user of one messenger. */
 export interface ChatIdentity {
@@ -183,10 +185,29 @@ export interface Draft {
   readonly time: number;
 }
 
+/** A payment to a member that is not for a request. `toAddress` is the member's current address. */
+export interface Payout extends Pick<Draft, "key" | "to" | "toAddress"> {
+  readonly amount: AmountLike;
+  /** The codes of every address that the loaded messages name for the member. */
+  readonly knownAddresses: readonly string[];
+}
+
+export type PaidPayout = Pick<Payment, "id" | "outcome" | "amount" | "tokenId" | "fee" | "txHash">;
+
+export type PayoutState =
+  /** The key has paid this amount to one of the member's addresses. */
+  | { readonly kind: "paid"; readonly payment: PaidPayout }
+  /** The key may pay the member's current address. */
+  | { readonly kind: "unpaid" }
+  /** The key belongs to another member, amount or token. */
+  | { readonly kind: "otherTerms" };
+
 export interface DraftState {
   readonly draft: Draft;
   /** Changes whenever a call saves the draft. */
   readonly revision: string;
+  /** Whether the key's saved call has the draft's address and amount. A retry with other terms replaces the call first. */
+  readonly hasCall: boolean;
   readonly outcome: PaymentOutcome;
   /** The public key of the payee's output in hex, once the payment is in the ledger. */
   readonly output?: string | undefined;

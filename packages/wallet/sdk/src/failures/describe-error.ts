@@ -142,6 +142,7 @@ const BY_OBSTACLE: Readonly<Record<string, string>> = {
   replacedElsewhere:
     "This contact has changed wallets. Ask them to share their address in this conversation.",
   payerReplaced: "You have changed wallets since this request was sent. Ask for a new request.",
+  cancelFirst: "This contact has changed wallets. Cancel this payment before you send a new one.",
   withdrawn: "This request was withdrawn.",
   declined: "This request was declined.",
   expired: "This request has expired.",

@@ -98,9 +98,9 @@ export class Settler {
     return { verdict, record: changes ? await this.#journal.apply(record, event) : record };
   }
 
-  /** Downloads the blocks that a thorough `settle` needs into the cache, without updating the payment. */
-  async preload(record: PaymentRecord, probes: boolean): Promise<void> {
-    await this.#verdict(record, { canRebuild: true, isThorough: true, probes });
+  /** Returns the verdict of a thorough `settle` and caches its blocks, without updating the payment. */
+  examine(record: PaymentRecord, probes: boolean): Promise<Verdict> {
+    return this.#verdict(record, { canRebuild: true, isThorough: true, probes });
   }
 
   async #cachedVerdict(record: PaymentRecord, options: SettleOptions): Promise<Verdict> {

@@ -196,6 +196,11 @@ export type PaymentEvent =
   | { readonly type: "discarded" }
   /** An equal keyless call is about to pay. If this payment is unpaid, its running calls can no longer send it. */
   | { readonly type: "superseded" }
+  /**
+   * A chat member has a new address. The event applies only if the payment has the terms `from` and none of its transactions
+   * can land. It keeps the lock's generation, so later transactions conflict with any that another device has built.
+   */
+  | { readonly type: "redirected"; readonly from: PaymentTerms; readonly to: PaymentTerms }
   /** A caller wants the payment cancelled, so the wallet stops sending it. `isFinal` also rejects all later requests. */
   | { readonly type: "cancelRequested"; readonly isFinal: boolean }
   /**
@@ -365,6 +370,8 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
       return discard(record, "discarded");
     case "superseded":
       return undefined;
+    case "redirected":
+      return redirect(record, event);
     case "cancelRequested": {
       const cancelRequest = event.isFinal ? "barred" : (record.cancelRequest ?? "stopped");
       // A sweep in its merges or a saved call has fixed its terms, so it becomes a payment that the caller can inspect and cancel.
@@ -489,6 +496,19 @@ function discard(record: PaymentRecord, reason: "discarded" | "interrupted"): Ch
   if (liveAttempts(record).some(({ isExposed }) => isExposed)) return { state: { kind: "abandoned" } };
   // The payment becomes void because the only copy of its transaction is deleted here.
   return { state: { kind: "void", reason }, attempts: [] };
+}
+
+function redirect(record: PaymentRecord, { from, to }: PaymentEvent & { type: "redirected" }): Changes {
+  const { state } = record;
+  if (canonicalTerms(record.terms) !== canonicalTerms(from)) return undefined;
+  if (findOutcome(record) !== "unpaid") return undefined;
+  if (state.kind === "void" && state.reason === "keyReused") return undefined;
+  // A transaction that has never left the wallet is deleted.
+  return {
+    terms: to,
+    state: state.kind === "void" ? state : { kind: "void", reason: "discarded" },
+    attempts: [],
+  };
 }
 
 function observe(
