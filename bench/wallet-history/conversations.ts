@@ -8,6 +8,9 @@ import { MOB } from "./past-payments.ts";
 
 const SIZES = [1000, 10_000];
 const ROUNDS = 7;
+/** The lengths at which to measure one more message, and the number of messages that each round adds. */
+const LENGTHS = [100, 1000, 10_000, 100_000];
+const APPENDS = 50;
 /** The number of payments that share a transaction, which makes the history faster to create. */
 const BATCH = 10;
 const domain = "example.org";
@@ -123,6 +126,41 @@ async function measure(shape: "messages" | "conversations", size: number): Promi
   await chat.close();
   return results;
 }
+
+/** Returns the CPU time of reading one more message, in milliseconds, for a conversation of each length. */
+async function measureGrowth(): Promise<number[]> {
+  const member = new Member("member");
+  await using wallet = await openWallet({ account: AccountKey.random(), network: new MemoryLedger() });
+  const chat = openChat(wallet, { domain, user: "me", send: () => {} });
+  const messages = [member.writeAddress()];
+  const results: number[] = [];
+  for (const length of [100, ...LENGTHS]) {
+    while (messages.length < length) messages.push(member.writeRequest());
+    const times: number[] = [];
+    for (let round = 0; round < ROUNDS; round++) {
+      await chat.read("room", messages);
+      const added = Array.from({ length: APPENDS }, () => member.writeRequest());
+      const start = process.threadCpuUsage();
+      for (const message of added) {
+        messages.push(message);
+        await chat.read("room", messages);
+      }
+      const { user, system } = process.threadCpuUsage(start);
+      times.push((user + system) / 1000 / APPENDS);
+      messages.length = length;
+    }
+    results.push(median(times));
+  }
+  await chat.close();
+  // The first length warms up.
+  return results.slice(1);
+}
+
+console.log(`| Messages | ${LENGTHS.map((length) => length.toLocaleString("en")).join(" | ")} |`);
+console.log("|---|---|---|---|---|");
+console.log(
+  `| One more message (ms of CPU time) | ${(await measureGrowth()).map((ms) => ms.toFixed(2)).join(" | ")} |\n`,
+);
 
 console.log(
   `| Chat | Measurement (ms) | ${SIZES.map((size) => size.toLocaleString("en")).join(" | ")} | Ratio |`,

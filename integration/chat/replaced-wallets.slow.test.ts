@@ -66,13 +66,15 @@ describe("an address that was replaced in another room", () => {
     await expect((await alice.listBubbles())[0]!.actions.review!()).rejects.toMatchObject(REPLACED);
   });
 
-  test("is refused for a request of the same time, but not for a later one", async () => {
+  test("is refused for every request of the former wallet, until the user chooses that wallet again", async () => {
     const [alice, bob] = [await messenger.join("alice"), await messenger.join("bob")];
     await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
     const { time } = messenger.list("request")[0]!.fields;
     await alice.chat.read("direct", [await writeAddress("bob", { time })]);
     await expect(reviewRequest(alice)).rejects.toMatchObject(REPLACED);
     await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+    await expect(reviewRequest(alice)).rejects.toMatchObject(REPLACED);
+    messenger.post("bob", await bob.chat.addressMessage());
     expect(await reviewRequest(alice)).toMatchObject({ isPaid: false });
   });
 

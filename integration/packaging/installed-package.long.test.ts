@@ -150,6 +150,10 @@ describe("the client package", () => {
     expect(await measureImport(tarballs.client, "parseAmount", CLIENT)).toBeLessThan(3_000);
   });
 
+  test("lets a bundler omit the wallet from a page that only previews messages", async () => {
+    expect(await measureImport(tarballs.client, "readUnverifiedMessage", CLIENT)).toBeLessThan(3_000);
+  });
+
   test("has browser bundles that have grown by less than a tenth since the last release", async () => {
     for (const [name, bytes] of Object.entries(await measureBundles(tarballs)))
       console.info(checkGrowth(name, bytes));

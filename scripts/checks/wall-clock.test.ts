@@ -44,7 +44,8 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/ledger-sync/src/watcher/watcher.ts": 1,
   "packages/node/service/src/log-line.ts": 1,
   "packages/node/service/src/log-variables.ts": 1,
-  "packages/wallet/client/src/chat/open-chat.ts": 1,
+  "packages/wallet/client/src/chat/message-clock.ts": 2,
+  "packages/wallet/client/src/chat/review.ts": 1,
   "packages/wallet/sdk/src/chat/member-records.ts": 1,
   "packages/wallet/sdk/src/history/read-possible-repeats.ts": 2,
   "packages/wallet/service/src/engine/deposits/deposit-times.ts": 1,
@@ -89,7 +90,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/sdk/src/network/signed-network.ts": 1,
   "packages/wallet/sdk/src/network/wrong-clock.ts": 1,
   "packages/wallet/sdk/src/restore/plan-scan.ts": 1,
-  "packages/wallet/client/src/chat/actions.ts": 1,
+  "packages/wallet/client/src/chat/actions.ts": 3,
   "packages/wallet/client/src/chat/ledger-view.ts": 2,
   "packages/wallet/client/src/service/verify-webhook.ts": 1,
 

@@ -31,7 +31,7 @@ const EXPORT_RULES: Rules = [
   ["tasks/amounts.md", /Amount|^Token$/],
   ["tasks/history.md", /History|Counterparty/i],
   ["tasks/gifts.md", /Gift|Swap|Offer|Claim|Reserve|[tT]ransfer/],
-  ["tasks/chat.md", /^(openChat|Chat|Conversation|Bubble)$/],
+  ["tasks/chat.md", /^(openChat|Chat|Conversation|Bubble|Review|(read)?UnverifiedMessage)$/],
   ["tasks/stores.md", /Store(?!Access|Name|dRecord)|Password/],
   ["tasks/networks.md", /Network|^(main|test)net|^connect|Credentials|Transport|Enclave|^ServiceName/i],
   ["tasks/recover.md", /Recover|Restorable|PlanScan|ScanPlan|Coverage|SubaddressSearch/i],

@@ -1,3 +1,4 @@
+import { readUnverifiedMessage } from "@mobilecoin-ts/client/react-native";
 import type { ReactNode } from "react";
 import { Pressable, View } from "react-native";
 import { Avatar, Body, Caption, formatTime, Intro, Note, Screen } from "../ui";
@@ -6,7 +7,10 @@ import type { Inbox, Message } from "./backend";
 /** Returns a message's preview. It never states that money has arrived, because only the bubble verifies that. */
 function preview(message: Message | undefined): string {
   if (message === undefined) return "No messages yet";
-  return message.kind === "text" ? message.content : "Payment message";
+  if (message.kind === "text") return message.content;
+  const { kind, note } = readUnverifiedMessage(message.content) ?? {};
+  const label = kind === "request" ? "Payment request" : "Payment message";
+  return note ? `${label}: ${note}` : label;
 }
 
 export function ChatList(

@@ -3,15 +3,15 @@ import type { UsePaymentFlow } from "@mobilecoin-ts/client/react";
 import {
   type Amount,
   type Bubble,
-  type Conversation,
   formatAmount,
   formatAmountParts,
+  type Review as PaymentReview,
 } from "@mobilecoin-ts/client/react-native";
 import type { ReactNode } from "react";
 import { View } from "react-native";
 import { Body, Button, Caption, Figure, formatDate, Note, Problem, Row, type Tone, useAction } from "../ui";
 
-export type PaymentReview = Awaited<ReturnType<Conversation["review"]>>;
+export type { PaymentReview };
 
 type Status = [label: string, tone: Tone, hint?: string];
 

@@ -50,6 +50,8 @@ export interface SdkErrorData {
     readonly reason?: "cannotRetry" | "partlyPaid" | "replaced" | "suspended" | "wrongState";
     /** Set if `cancel` has discarded a payment that was never sent. */
     readonly isCancelRequested?: true;
+    /** Set if a chat's note is too long, to the number of characters that it may have. */
+    readonly maxNoteLength?: number;
   };
   /**
    * The network does not support this token.

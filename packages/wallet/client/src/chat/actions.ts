@@ -17,6 +17,7 @@ import { getCancellations } from "../flow/payment-cancellation.ts";
 import type { BubbleActions } from "./bubbles.ts";
 import type { ConversationMethods } from "./conversation-state.ts";
 import { findDeviceObstacle, isForAnyWallet } from "./device-rules.ts";
+import type { MessageClock } from "./message-clock.ts";
 import { type Order, type ReviewContext, reviewOrder } from "./review.ts";
 import { type Facts, findObstacle } from "./rules.ts";
 
@@ -25,6 +26,7 @@ export interface ActionContext
   readonly send: (conversation: string, text: string) => Promise<unknown>;
   /** Resolves when every earlier call of `read` has been applied. */
   readonly settled: () => Promise<void>;
+  readonly clock: MessageClock;
 }
 
 const OBSTACLES = {
@@ -84,11 +86,17 @@ export function createActions(
     await chat.send(conversation, await wallet[INTERNALS].chats.writeMessage(identity, fields));
   };
   /** Checks the fields that a payment and a request share, and returns the member's address message. */
-  const readMember = async (to: unknown, note: unknown) => {
+  const readMember = async (to: unknown, note: string) => {
     if (typeof to !== "string" || to.length > MAX_USER_LENGTH || to === identity.user)
       throw invalid(`expected \`to\` to be another user's id, with at most ${MAX_USER_LENGTH} characters`);
-    if (typeof note !== "string" || note.length > MAX_NOTE_LENGTH)
-      throw invalid(`expected \`note\` to be a string of at most ${MAX_NOTE_LENGTH} characters`);
+    if (note.length > MAX_NOTE_LENGTH)
+      throw new SdkError(
+        "InvalidPayment",
+        `expected \`note\` to be a string of at most ${MAX_NOTE_LENGTH} characters`,
+        {
+          data: { maxNoteLength: MAX_NOTE_LENGTH },
+        },
+      );
     await chat.settled();
     return facts.messages.findAddress(to);
   };
@@ -137,6 +145,7 @@ export function createActions(
           throw new SdkError(
             "IdempotencyKeyReused",
             "this idempotency key has already requested another amount, or from another user; use a new key for a new request",
+            { data: { obstacle: "otherRequest" } },
           );
         request = await wallet.paymentRequest({ amount, note, id: keyed.id });
         keyHash = keyed.keyHash;
@@ -149,7 +158,8 @@ export function createActions(
       const { id, code } = request;
       await write({
         kind: "request",
-        time: chat.readTime(),
+        time: Date.now(),
+        addressTime: chat.clock.dateWallet(),
         to,
         toAddress,
         content: code,
@@ -173,7 +183,7 @@ export function createActions(
       return reviewOrder(context, { ...order, request: { code, name }, isSilent: !isSigned });
     },
 
-    endRequest: (kind, { code }) => write({ kind, time: chat.readTime(), content: code }),
+    endRequest: (kind, { code }) => write({ kind, time: Date.now(), content: code }),
 
     async reviewDraft(key) {
       const { state, sender } = findItem(key);

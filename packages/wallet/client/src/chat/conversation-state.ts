@@ -1,13 +1,14 @@
 /** Keeps one conversation's results, and recomputes only those whose facts have changed. */
 
 import { type BookEntry, Books, listAddressEntries, listRequestEntries } from "./books.ts";
+import { BubbleList } from "./bubble-list.ts";
 import { type BubbleActions, type Drawn, drawDraft, drawMessage } from "./bubbles.ts";
 import type { Contacts } from "./contacts.ts";
 import type { LedgerView } from "./ledger-view.ts";
 import { MessageIndex } from "./message-index.ts";
 import type { Outbox } from "./outbox.ts";
 import type { Facts } from "./rules.ts";
-import { compare, name, type Observer } from "./topics.ts";
+import { name, type Observer } from "./topics.ts";
 import type { Bubble, Conversation } from "./types.ts";
 
 export type ConversationMethods = Pick<Conversation, "review" | "request">;
@@ -35,14 +36,13 @@ export class ConversationState {
   readonly #actions: BubbleActions & ConversationMethods;
   readonly #parts = new Map<string, Part>();
   readonly #outdated = new Set<Part>();
-  readonly #drawn = new Map<string, Drawn>();
+  readonly #bubbles = new BubbleList();
   readonly #books = new Books();
   /** The observers of the requests that each key pays. */
   readonly #keyObservers = new Map<string, Set<Observer>>();
   #result: Conversation;
   /** The last result that the app was given without its books, so that an unchanged result is the same object. */
   #guarded: { readonly source: Conversation; readonly result: Conversation } | undefined;
-  #haveBubblesChanged = false;
 
   constructor(options: StateOptions) {
     const { user, ledger } = options;
@@ -68,13 +68,8 @@ export class ConversationState {
 
   /** The result of the last `refresh`. */
   get result(): Conversation {
-    if (this.#haveBubblesChanged) {
-      const sorted = [...this.#drawn.values()].sort(
-        (a, b) => a.order - b.order || compare(a.bubble.id, b.bubble.id),
-      );
-      this.#result = { ...this.#result, bubbles: sorted.map(({ bubble }) => bubble) };
-      this.#haveBubblesChanged = false;
-    }
+    const { bubbles } = this.#bubbles;
+    if (bubbles !== this.#result.bubbles) this.#result = { ...this.#result, bubbles };
     const { received, unattributed } = this.#books.lists;
     if (received !== this.#result.received || unattributed !== this.#result.unattributed)
       this.#result = { ...this.#result, received, unattributed };
@@ -122,11 +117,9 @@ export class ConversationState {
   #markBubble(id: string, draw: (observer: Observer) => Promise<Drawn | undefined>): void {
     this.#mark(id, async (observer) => {
       const drawn = await draw(observer);
-      const known = this.#drawn.get(id);
+      const known = this.#bubbles.find(id);
       if (drawn?.order === known?.order && isSameBubble(drawn?.bubble, known?.bubble)) return false;
-      if (drawn === undefined) this.#drawn.delete(id);
-      else this.#drawn.set(id, drawn);
-      this.#haveBubblesChanged = true;
+      this.#bubbles.set(id, drawn);
       return true;
     });
   }

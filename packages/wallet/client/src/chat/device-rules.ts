@@ -15,7 +15,8 @@ export function findDeviceObstacle(
 
   if (latest.code === toAddress) return undefined;
   const isReplaced =
-    request === undefined || messages.listRequests(to, request.name).some(({ time }) => latest.time >= time);
+    request === undefined ||
+    messages.listRequests(to, request.name).some(({ addressTime }) => latest.time >= addressTime);
   return isReplaced ? "replacedElsewhere" : undefined;
 }
 

@@ -8,6 +8,7 @@ import {
   type ReadMessage,
   type RequestMessage,
 } from "@mobilecoin-ts/sdk/internal/values";
+import type { MessageChanges } from "./message-list.ts";
 import { compare, name, type Observer, TopicLists, Topics } from "./topics.ts";
 import type { ChatMessage } from "./types.ts";
 
@@ -75,15 +76,10 @@ function findKeyTopic(message: ReadMessage): string | undefined {
   return name("key", message.author, message.keyHash);
 }
 
-function isSameInput(a: ChatMessage, b: ChatMessage): boolean {
-  return a.text === b.text && a.author === b.author && a.address === b.address;
-}
-
 export class MessageIndex {
   readonly #user: string;
   readonly #listener: IndexListener;
-  /** The entries by message id. A messenger can deliver several versions of one message. */
-  readonly #entries = new Map<string, readonly Entry[]>();
+  readonly #entries = new Map<ChatMessage, Entry>();
   readonly #lists = new TopicLists<Entry>();
   readonly #topics = new Topics();
   /** Each member's addresses, with the number of messages that show them with and without a proof. */
@@ -96,19 +92,12 @@ export class MessageIndex {
     this.#listener = listener;
   }
 
-  /** Replaces the set of messages. Only new ones are passed to `read`. If it fails, the set is unchanged. */
-  async replace(
-    inputs: readonly ChatMessage[],
+  /** Changes the set of messages. The new ones are passed to `read`. If it fails, the set is unchanged. */
+  async apply(
+    changes: MessageChanges,
     read: (inputs: readonly MessageInput[]) => Promise<readonly ReadMessage[]>,
   ): Promise<void> {
-    const kept = new Set<Entry>();
-    const unread: ChatMessage[] = [];
-    for (const input of inputs) {
-      const known = this.#entries.get(input.id)?.find((entry) => isSameInput(entry.input, input));
-      if (known === undefined) unread.push(input);
-      else kept.add(known);
-    }
-
+    const unread = [...changes.keys()].filter((input) => changes.get(input) === "add");
     const added: Entry[] = [];
     for (let start = 0; start < unread.length; start += BATCH_SIZE) {
       const batch = unread.slice(start, start + BATCH_SIZE);
@@ -116,20 +105,15 @@ export class MessageIndex {
       for (const [i, message] of messages.entries()) added.push({ input: batch[i]!, message });
     }
 
-    for (const entries of this.#entries.values())
-      for (const entry of entries) if (!kept.has(entry)) this.#change(entry, "remove");
-    for (const entry of added) {
-      const isCopy = this.#entries.get(entry.input.id)?.some(({ input }) => isSameInput(input, entry.input));
-      if (!isCopy) this.#change(entry, "add");
-    }
+    for (const [input, change] of changes)
+      if (change === "remove") this.#change(this.#entries.get(input)!, change);
+    for (const entry of added) this.#change(entry, "add");
   }
 
   #change(entry: Entry, change: "add" | "remove"): void {
     const { input, message } = entry;
-    const others = this.#entries.get(input.id)?.filter((other) => other !== entry) ?? [];
-    const entries = change === "add" ? [...others, entry] : others;
-    if (entries.length > 0) this.#entries.set(input.id, entries);
-    else this.#entries.delete(input.id);
+    if (change === "add") this.#entries.set(input, entry);
+    else this.#entries.delete(input);
 
     const bubble = nameBubble(entry);
     for (const topic of [bubble, findTopic(message), findKeyTopic(message)])

@@ -22,6 +22,8 @@ import { type ActionContext, createActions } from "./actions.ts";
 import { Contacts } from "./contacts.ts";
 import { ConversationState } from "./conversation-state.ts";
 import { LedgerView } from "./ledger-view.ts";
+import { MessageClock } from "./message-clock.ts";
+import { MessageList } from "./message-list.ts";
 import { Outbox } from "./outbox.ts";
 import type { Chat, ChatMessage, Conversation } from "./types.ts";
 
@@ -92,14 +94,15 @@ class OpenChat implements Chat {
   readonly #ledger: LedgerView;
   readonly #contacts: Contacts;
   readonly #conversations = new Map<string, ConversationState>();
+  readonly #lists = new Map<string, MessageList>();
+  /** The changes that a failed read has left for the next read of its conversation. */
+  readonly #unapplied = new Map<string, Map<ChatMessage, "add" | "remove">>();
   readonly #outdated = new Set<string>();
   readonly #listeners = new Set<(changedIds: readonly string[]) => void>();
   readonly #queue = new TaskQueue();
   readonly #closing = new AbortController();
   readonly #watch: Watch;
   readonly #detach: () => void;
-  /** The latest time in any of the user's own messages, in Unix milliseconds. */
-  #ownTime = 0;
   #isScheduled = false;
 
   constructor(wallet: FlowWallet, identity: ChatIdentity, send: ActionContext["send"]) {
@@ -114,8 +117,7 @@ class OpenChat implements Chat {
       outbox: new Outbox({ wallet, identity, send, onChange }),
       closing: this.#closing.signal,
       settled: () => this.#queue.run(async () => {}),
-      // Another device's clock may be ahead, and the user's latest message must still win.
-      readTime: () => Math.max(Date.now(), Math.min(this.#ownTime + 1, Number.MAX_SAFE_INTEGER)),
+      clock: new MessageClock(),
     };
     this.#ledger = new LedgerView(wallet);
     this.#contacts = new Contacts(identity.user);
@@ -131,21 +133,27 @@ class OpenChat implements Chat {
   async read(id: string, messages: readonly ChatMessage[]): Promise<Conversation> {
     if (typeof id !== "string")
       throw new TypeError(`expected the conversation's id to be a string, got ${typeof id}`);
-    const inputs = copyMessages(messages);
-    const { wallet, identity, outbox, closing } = this.#context;
+    // The app may change its list during the read.
+    const list = this.#lists.get(id) ?? new MessageList();
+    const changes = list.replace(messages);
+    this.#lists.set(id, list);
+    const { wallet, identity, outbox, closing, clock } = this.#context;
     return this.#queue.run(async () => {
+      // The list reports a change only once, so store it before anything can fail.
+      const unapplied = this.#unapplied.get(id) ?? new Map<ChatMessage, "add" | "remove">();
+      this.#unapplied.set(id, unapplied);
+      for (const [input, change] of changes) if (!unapplied.delete(input)) unapplied.set(input, change);
       closing.throwIfAborted();
       await outbox.refresh(outbox.listKeys(id));
       await this.#refresh();
 
       const state = this.#conversations.get(id) ?? this.#addConversation(id);
-      await state.facts.messages.replace(inputs, async (batch) => {
+      await state.facts.messages.apply(unapplied, async (batch) => {
         const results = await wallet[INTERNALS].chats.readMessages(identity, batch);
-        for (const message of results)
-          if (message.author === identity.user && "time" in message)
-            this.#ownTime = Math.max(this.#ownTime, message.time);
+        for (const message of results) if (message.author === identity.user) clock.observe(message);
         return results;
       });
+      this.#unapplied.delete(id);
       // The caller receives these changes, and another reader of the conversation must not be told to undo them.
       this.#outdated.delete(id);
       await state.refresh(() => {});
@@ -154,9 +162,9 @@ class OpenChat implements Chat {
   }
 
   async addressMessage(): Promise<string> {
-    const { wallet, identity, settled, readTime } = this.#context;
+    const { wallet, identity, settled, clock } = this.#context;
     await settled();
-    return wallet[INTERNALS].chats.writeMessage(identity, { kind: "address", time: readTime() });
+    return wallet[INTERNALS].chats.writeMessage(identity, { kind: "address", time: clock.dateAddress() });
   }
 
   subscribe(listener: (changedIds: readonly string[]) => void): () => void {
@@ -229,23 +237,4 @@ class OpenChat implements Chat {
         for (const listener of this.#listeners) queueMicrotask(() => listener([...changed]));
     }
   }
-}
-
-/** Returns a copy, because the app may change its list during the read. @throws TypeError */
-function copyMessages(messages: readonly ChatMessage[]): readonly ChatMessage[] {
-  if (!Array.isArray(messages))
-    throw new TypeError("expected the messages to be an array of { id, author, text }");
-  return messages.map(({ id, author, text, address }: Record<keyof ChatMessage, unknown>) => {
-    if (typeof id !== "string" || typeof author !== "string")
-      throw new TypeError(
-        `expected a message's id and author to be strings, got ${typeof id} and ${typeof author}`,
-      );
-    // The text comes from another user, so a wrong type makes only that message invalid.
-    return {
-      id,
-      author,
-      text: typeof text === "string" ? text : "",
-      address: typeof address === "string" ? address : undefined,
-    };
-  });
 }

@@ -33,7 +33,6 @@ export interface ReviewContext {
   readonly mayBePaidElsewhere: (order: Order) => Promise<boolean>;
   /** Returns the codes of every address that a member has had. */
   readonly listAddresses: (member: string) => readonly string[];
-  readonly readTime: () => number;
 }
 
 export interface Order extends Omit<Draft, "amount" | "time"> {
@@ -135,7 +134,7 @@ export async function reviewOrder(
       if (state.kind === "paid") return state.payment;
     }
 
-    const draft = { ...order, amount: quote.amount, time: context.readTime() };
+    const draft = { ...order, amount: quote.amount, time: Date.now() };
     // No save may finish after the transaction is stored, because it could restore a draft that has been announced.
     const saves = new TaskQueue();
     const save = async () => {

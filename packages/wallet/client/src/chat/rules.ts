@@ -124,7 +124,7 @@ function findRequestEnd(
     return "expired";
   const current = messages.findAddress(requester, observer);
   const isReplaced = copies.some(
-    ({ from, time }) => current && current.from.code !== from.code && current.time >= time,
+    ({ from, addressTime }) => current && current.from.code !== from.code && current.time >= addressTime,
   );
   if (isReplaced) return "replaced";
 

@@ -190,7 +190,8 @@ export interface Chat {
    *
    * @param id The conversation's id, which the chat passes to `send`.
    * @param messages Its messages up to the newest, in any order, including the address messages in its members' profiles.
-   * The list replaces the previous one, and only new messages are checked.
+   * The list replaces the previous one, and only new or changed messages are checked. The array and its objects may be
+   * reused and changed in place, because each call compares their fields.
    * @returns The conversation. It is the same object if nothing has changed.
    * @throws `TypeError` if a message has no id or no author.
    * @throws `SpendKeyNeeded` if the wallet is view-only.

@@ -23,7 +23,8 @@ function isMistake(error: unknown): boolean {
  *
  * @param chat The result of `openChat`, or undefined while the wallet is opening.
  * @param id The conversation's id.
- * @param messages The messages, as for `chat.read`. The array need not be memoized.
+ * @param messages The messages, as for `chat.read`. The array need not be memoized, but pass a new one after any change, as
+ * for all React state.
  * @returns The conversation, or undefined until it has been read. If the store fails, the hook keeps the last result and
  * retries.
  * @throws `TypeError` during a render if a message has no id or no author.

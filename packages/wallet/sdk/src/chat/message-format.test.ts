@@ -178,6 +178,7 @@ test.each<[Kind, object]>([
   ["payment", { note: "x".repeat(MAX_NOTE_LENGTH + 1) }],
   ["request", { content: FIXED.request.fromAddress }],
   ["request", { expiresAt: "tomorrow" }],
+  ["request", { addressTime: "today" }],
   ["decline", { content: undefined }],
 ])("a malformed %s is invalid (%#)", (kind, edits) => {
   expect(read("bob", kind, edits)).toMatchObject(INVALID);

@@ -20,7 +20,8 @@ import { isOwnAddress } from "../payments/contacts.ts";
 import { deriveRequestKey } from "../payments/model/lock.ts";
 import { decodeReceipt, readReceipt } from "../payments/receipts.ts";
 import { deriveKeyedRequest } from "./keyed-request.ts";
-import { MAX_MESSAGE_LENGTH, MAX_NOTE_LENGTH, MAX_TIME, MAX_USER_LENGTH } from "./limits.ts";
+import { MAX_TIME, MAX_USER_LENGTH } from "./limits.ts";
+import { type Fields, parseMessage, readPaymentNote, VERSION } from "./message-fields.ts";
 import type {
   AddressMessage,
   ChatIdentity,
@@ -36,13 +37,9 @@ import type {
 import { openOwn, sealOwn } from "./own-field.ts";
 import { signAddress, verifyAddress } from "./proof.ts";
 
-const VERSION = 1;
-const KINDS: readonly unknown[] = ["address", "payment", "request", "decline", "withdraw"];
-
 /** A conversation repeats a few addresses and proofs, and each takes about a millisecond to check. */
 const CACHE_SIZE = 1024;
 
-type Fields = Readonly<Record<string, unknown>>;
 type Envelope = Omit<AddressMessage, "kind">;
 
 interface DecodedAddress {
@@ -109,10 +106,9 @@ export class MessageFormat {
   read(identity: ChatIdentity, input: MessageInput): ReadMessage {
     const { author } = input;
     const invalid = { kind: "unreadable", author, status: "invalid" } as const;
-    const fields = parseFields(input.text);
-    if (typeof fields?.mobilecoin !== "number" || typeof fields.kind !== "string") return invalid;
-    if (fields.mobilecoin !== VERSION || !KINDS.includes(fields.kind))
-      return { ...invalid, status: "unverified" };
+    const parsed = parseMessage(input.text);
+    if (typeof parsed === "string") return { ...invalid, status: parsed };
+    const { kind, fields } = parsed;
 
     const sender = this.decodeAddress(fields.fromAddress);
     if (sender === undefined) return invalid;
@@ -122,19 +118,19 @@ export class MessageFormat {
       : this.decodeAddress(input.address)?.party.code === sender.party.code;
     if (!isAuthentic) return invalid;
     // An address without a time comes from the server's profile, which is always current.
-    const time = fields.time ?? (isSigned ? undefined : fields.kind === "address" ? MAX_TIME : 0);
+    const time = fields.time ?? (isSigned ? undefined : kind === "address" ? MAX_TIME : 0);
     if (!isTime(time)) return invalid;
 
     const envelope = { author, from: sender.party, isSigned, time };
-    if (fields.kind === "address") return { ...envelope, kind: "address" };
-    if (fields.kind === "decline" || fields.kind === "withdraw") {
+    if (kind === "address") return { ...envelope, kind };
+    if (kind === "decline" || kind === "withdraw") {
       const request = decodeRequest(fields.content);
-      return request ? { ...envelope, kind: fields.kind, name: nameRequest(request) } : invalid;
+      return request ? { ...envelope, kind, name: nameRequest(request) } : invalid;
     }
     const { to } = fields;
     if (typeof to !== "string" || to.length > MAX_USER_LENGTH || to === author) return invalid;
     const message =
-      fields.kind === "payment"
+      kind === "payment"
         ? this.#readPayment(identity, envelope, to, fields)
         : this.#readRequest(identity, { ...envelope, to }, sender.address, fields);
     return message ?? invalid;
@@ -147,10 +143,9 @@ export class MessageFormat {
     fields: Fields,
   ): PaymentMessage | undefined {
     const { content } = fields;
-    const note = fields.note ?? "";
+    const note = readPaymentNote(fields);
     const toAddress = this.decodeAddress(fields.toAddress)?.party;
-    if (typeof content !== "string" || toAddress === undefined) return undefined;
-    if (typeof note !== "string" || note.length > MAX_NOTE_LENGTH) return undefined;
+    if (typeof content !== "string" || toAddress === undefined || note === undefined) return undefined;
     const receipt = decodeReceipt(content);
     if (receipt === undefined) return undefined;
 
@@ -185,6 +180,8 @@ export class MessageFormat {
     if (!addressesEqual(request.address, requester)) return undefined;
     const expiresAt = fields.expiresAt ?? undefined;
     if (expiresAt !== undefined && !isTime(expiresAt)) return undefined;
+    const addressTime = fields.addressTime ?? envelope.time;
+    if (!isTime(addressTime)) return undefined;
     return {
       ...envelope,
       kind: "request",
@@ -195,6 +192,7 @@ export class MessageFormat {
       amount: { value: request.value, tokenId: request.tokenId },
       note: request.memo,
       expiresAt,
+      addressTime,
       key: envelope.to === user ? deriveRequestKey(this.#account, request) : undefined,
       keyHash: typeof fields.keyHash === "string" ? fields.keyHash : undefined,
     };
@@ -229,17 +227,6 @@ export class MessageFormat {
     const isValid = this.#verdicts.get(statement) ?? verifyAddress(address, author, party.code, proof);
     this.#verdicts.set(statement, isValid);
     return isValid;
-  }
-}
-
-function parseFields(text: string): Fields | undefined {
-  if (text.length > MAX_MESSAGE_LENGTH) return undefined;
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === "object" && value !== null ? { ...value } : undefined;
-  } catch {
-    // The text is not JSON.
-    return undefined;
   }
 }
 

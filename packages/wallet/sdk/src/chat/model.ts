@@ -78,6 +78,8 @@ export interface RequestMessage extends Authenticated, RequestTerms {
   readonly amount: Amount;
   readonly note: string;
   readonly expiresAt: number | undefined;
+  /** The time at which the author chose `from`. Another wallet's address message replaces the request unless it is older. */
+  readonly addressTime: number;
   /** The idempotency key with which this account pays the request, if it names this user. */
   readonly key: string | undefined;
   /** Identifies the idempotency key with which the author created the request, if any. */
@@ -113,6 +115,7 @@ export type MessageFields = { readonly time: number } & (
       readonly toAddress: string | undefined;
       readonly content: string;
       readonly expiresAt: number | undefined;
+      readonly addressTime?: number;
       readonly keyHash?: string | undefined;
     }
   | { readonly kind: "decline" | "withdraw"; readonly content: string }

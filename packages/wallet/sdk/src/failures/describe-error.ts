@@ -147,6 +147,7 @@ const BY_OBSTACLE: Readonly<Record<string, string>> = {
   declined: "This request was declined.",
   expired: "This request has expired.",
   partlyPaid: "This request already has a payment.",
+  otherRequest: "A different request has already been sent for this order.",
   notApproved: "This payment was not approved.",
   otherWallet: "Another of your wallets has paid this request.",
 };
@@ -247,6 +248,7 @@ function describeData(error: SdkError): string | undefined {
     case "IdempotencyKeyReused":
       return readKeyRejection(error) === "cancelled" ? "This payment was canceled." : undefined;
     case "InvalidPayment":
+      if (data.maxNoteLength !== undefined) return NOTE_TOO_LONG;
       return data.isCancelRequested ? "This payment was canceled before it was sent." : undefined;
     case "UnknownPayment":
       return data.isCancelRequested ? "This payment was stopped by a request to cancel it." : undefined;

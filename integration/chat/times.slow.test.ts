@@ -1,0 +1,92 @@
+import { expect, onTestFinished, test, vi } from "vitest";
+import { type Device, Messenger } from "./messenger.ts";
+
+const YEAR_MS = 365 * 86_400_000;
+
+async function withClock<Result>(offsetMs: number, run: () => Promise<Result>): Promise<Result> {
+  const clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + offsetMs);
+  onTestFinished(() => clock.mockRestore());
+  return run().finally(() => clock.mockRestore());
+}
+
+async function request(device: Device, messages?: Messenger["messages"]): Promise<void> {
+  await (await device.read(messages)).request({ to: "alice", amount: "1 MOB" });
+}
+
+function createProfile({ wallet }: Device) {
+  const address = String(wallet.address);
+  const text = JSON.stringify({ mobilecoin: 1, kind: "address", fromAddress: address });
+  return { id: `profile ${address}`, author: "bob", address, text };
+}
+
+function expectCurrent(time: unknown): void {
+  expect(Math.abs(Number(time) - Date.now())).toBeLessThan(600_000);
+}
+
+test("an undated profile loses to a later address message, and dates no request or payment", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const old = await messenger.open("bob");
+  messenger.messages.push(createProfile(old));
+  await request(old);
+  expect(await alice.listStatuses()).toEqual(["open"]);
+
+  const bob = await messenger.join("bob", { seed: "new wallet" });
+  expect((await bob.read()).isAddressShared).toBe(true);
+  await request(old);
+  await request(bob);
+  await bob.pay("alice", "1 MOB");
+  expect(await alice.listStatuses()).toEqual(["replaced", "replaced", "open", "paid"]);
+  for (const { fields } of [...messenger.list("request"), ...messenger.list("payment")])
+    expectCurrent(fields.time);
+});
+
+test("a request with a wrong date dates no later message, and a new wallet replaces it without having read it", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const bob = await messenger.join("bob");
+  const addresses = [...messenger.messages];
+  await withClock(YEAR_MS, () => request(bob));
+  await request(bob);
+  expectCurrent(messenger.list("request")[1]?.fields.time);
+  expectCurrent(JSON.parse(await bob.chat.addressMessage()).time);
+
+  const next = await messenger.open("bob", { seed: "new wallet" });
+  await next.read(addresses);
+  messenger.post("bob", await next.chat.addressMessage());
+  expect(await alice.listStatuses()).toEqual(["replaced", "replaced"]);
+});
+
+test("a request from the current wallet is open, even in a room whose former address has a later date", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  await withClock(YEAR_MS, () => messenger.join("bob"));
+  const bob = await messenger.open("bob", { seed: "new wallet" });
+  await request(bob);
+  const shared = messenger.post("bob", await bob.chat.addressMessage());
+  await withClock(-YEAR_MS, () => request(bob));
+  expect(await alice.listStatuses()).toEqual(["open", "open"]);
+  expect(await alice.listStatuses(messenger.messages.filter((other) => other !== shared))).toEqual([
+    "open",
+    "open",
+  ]);
+});
+
+test("a new address replaces the request of a wallet that had no address message and a fast clock", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const old = await messenger.open("bob");
+  await withClock(YEAR_MS, () => request(old));
+  await messenger.join("bob", { seed: "new wallet" });
+  expect(await alice.listStatuses()).toEqual(["replaced"]);
+});
+
+test("the greater code wins between two undated profiles, in any order", async () => {
+  const messenger = new Messenger();
+  const devices = [await messenger.open("bob"), await messenger.open("bob", { seed: "new wallet" })];
+  const profiles = devices.map(createProfile);
+  const winner = profiles.map(({ address }) => address).sort()[1];
+  for (const messages of [profiles, profiles.toReversed()])
+    for (const device of devices)
+      expect((await device.read(messages)).isAddressShared).toBe(String(device.wallet.address) === winner);
+});
