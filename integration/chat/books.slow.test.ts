@@ -98,7 +98,7 @@ test("an announcement decides only its own payment, and only in its own conversa
   });
   expect(await bot.chat.read("other", proofs)).toMatchObject({
     received: [],
-    unattributed: [{ amount: mob(3n) }, { amount: mob(2n) }],
+    unattributed: [{ amount: mob(3n), candidates: ["amy", "zoe"] }, { amount: mob(2n) }],
   });
 });
 

@@ -52,7 +52,7 @@ async function listAnnouncers(
   const announcers = new Set<string>();
   for (const member of members) {
     for (const { message } of facts.messages.listCopies(namePayment(member, output.id), observer)) {
-      if (message.kind !== "payment" || message.to !== facts.user) continue;
+      if (message.kind !== "payment") continue;
       if ((await judgePayment(facts, message, observer)).status === "paid") announcers.add(member);
     }
   }
