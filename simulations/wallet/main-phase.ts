@@ -1,6 +1,7 @@
 import { discardWaiting, payEqualAmounts, submitOneAttempt } from "./actors/attempts.ts";
 import { payAndCancel } from "./actors/cancels.ts";
 import type { Cast } from "./actors/cast.ts";
+import { withdrawConcurrently } from "./actors/concurrent-merges.ts";
 import { exchangeGift } from "./actors/gifts.ts";
 import type { Invoices } from "./actors/invoices.ts";
 import { runKeylessApp } from "./actors/keyless-app.ts";
@@ -50,6 +51,7 @@ export async function runMainPhase(cast: Cast): Promise<void> {
 
 function operationsOf(cast: Cast): Action[] {
   const { random, plan } = cast.world;
+  if (plan.features.has("concurrentMerges")) return [() => withdrawConcurrently(cast)];
   const run = (program: Program, operation: Operation) =>
     program.run(async (session) => {
       await operation(session, cast.invoices);

@@ -405,6 +405,32 @@ export const MUTATIONS: readonly WalletMutation[] = [
     ],
   },
   {
+    // A payment fails if a concurrent one has spent the inputs of its merge.
+    name: "merge-not-replanned",
+    violates: "blocked",
+    features: ["concurrentMerges"],
+    edits: [
+      {
+        file: `${SDK}/payments/merge-and-pay.ts`,
+        find: "isOvertaken : hasLostInputs(error)",
+        replace: "isOvertaken : false",
+      },
+    ],
+  },
+  {
+    // A payment spends the output that was merged for another one, which has no approved merge left.
+    name: "merged-output-taken",
+    violates: "blocked",
+    features: ["concurrentMerges"],
+    edits: [
+      {
+        file: `${SDK}/payments/plan/merge-leases.ts`,
+        find: "if (merged.length === 0) return [];",
+        replace: "return [];",
+      },
+    ],
+  },
+  {
     // A ring is sorted, but its membership proofs keep their original order.
     name: "unsorted-proofs",
     violates: "invalidTransaction",

@@ -2,6 +2,7 @@ import type { TxOut } from "@mobilecoin-ts/transaction";
 import { FuzzRandom } from "../fuzz/random.ts";
 import { FAULTS, type Fault } from "./world/faults.ts";
 import {
+  FRAGMENTED_COINS,
   MAIN_COINS,
   NON_FOG_COINS,
   PARTNER_COINS,
@@ -49,7 +50,10 @@ const FEATURE_ODDS = {
   keylessApp: 6,
 };
 
-export type Feature = keyof typeof FEATURE_ODDS;
+/** The odds of a run with only concurrent payments that need merges. It has no faults, so every payment must succeed. */
+const CONCURRENT_MERGES_ODDS = 25;
+
+export type Feature = keyof typeof FEATURE_ODDS | "concurrentMerges";
 
 const FEATURES = Object.keys(FEATURE_ODDS).filter((name): name is Feature => name in FEATURE_ODDS);
 
@@ -71,6 +75,19 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
   const random = new FuzzRandom(seed, 0);
   const hasFog = random.once(3);
   const features = new Set(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
+  if (new FuzzRandom(seed, 5).once(CONCURRENT_MERGES_ODDS)) {
+    const kept = [...features].filter((feature) =>
+      ["secondProcess", "paged", "softReservations"].includes(feature),
+    );
+    return {
+      hasRealProofs,
+      hasFog,
+      features: new Set(["concurrentMerges", ...kept]),
+      faults: [],
+      funds: FRAGMENTED_COINS,
+      tombstoneDistance: 50n,
+    };
+  }
   // A series matters most between devices, in particular if Fog cannot find the payments of one of them.
   if (features.has("series") && !random.once(4)) features.add("secondDevice").add("nonFogFunds");
   if (!hasFog) features.delete("nonFogFunds");

@@ -136,12 +136,9 @@ export async function payWithoutKey(session: Session, invoices: Invoices): Promi
 export async function merge(session: Session): Promise<void> {
   const { wallet, world } = session;
   await session.attempt("merge", async () => {
-    for await (const { amount: value, tokenId, approve } of wallet.merge({
-      amount: 1_500_000n,
-      outputs: 1,
-    })) {
+    for await (const { fee, approve } of wallet.merge({ amount: 1_500_000n, outputs: 1 })) {
       const key = `merge#${world.history.requests.length}`;
-      const intent = { key, terms: { kind: "merge", total: { value, tokenId } } } as const;
+      const intent = { key, terms: { kind: "merge", fee } } as const;
       if ((await session.complete(intent, "merge", approve)).code !== undefined) return;
     }
   });

@@ -3,7 +3,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { txHash } from "@mobilecoin-ts/transaction";
 import { GIFT } from "../world/parties.ts";
 import type { History, Violation } from "./history.ts";
-import { describeIntent, fulfills, type Intent, paysExactly } from "./intent.ts";
+import { describeIntent, fulfills, type Intent, isMerge, paysExactly } from "./intent.ts";
 import { fingerprintOf, type LandedTx, type LedgerFacts } from "./read-ledger.ts";
 
 const fulfillsAny = (landed: LandedTx, intents: readonly Intent[]) =>
@@ -69,6 +69,22 @@ export function* checkSpending(history: History, { transactions }: LedgerFacts):
     const message = `a transaction in block ${landed.blockIndex} spends the account's money and matches no request`;
     yield { property: "unauthorizedSpend", message };
   }
+}
+
+/** Checks that each merge in the ledger has an approval of its own, which covers its fee. */
+export function* checkMerges({ requests }: History, { transactions }: LedgerFacts): Iterable<Violation> {
+  const descending = (a: bigint, b: bigint) => Number(b - a);
+  const intents = [...new Set(requests.map(({ intent }) => intent))];
+  const approved = intents
+    .flatMap(({ terms }) => (terms.kind === "merge" ? [terms.fee] : []))
+    .sort(descending);
+  const fees = transactions
+    .filter(isMerge)
+    .map(({ tx }) => tx.prefix.fee)
+    .sort(descending);
+  if (fees.every((fee, i) => fee <= (approved[i] ?? -1n))) return;
+  const message = `the merges cost [${fees.join(", ")}], but the approved fees are [${approved.join(", ")}]`;
+  yield { property: "unauthorizedSpend", message };
 }
 
 /** Checks that if a payment was reported as void, none of its transactions ever landed. */

@@ -4,6 +4,7 @@ import { isOwn } from "../world/parties.ts";
 import { describeLeg, type LandedTx, type Leg, openOutput } from "./read-ledger.ts";
 
 const SENDER_MEMO_FAMILY = 1;
+const DEFRAGMENTATION_MEMO_TYPE = [0, 3];
 
 export type Terms =
   /** A payment, a batch, a burn or the funding of a gift. */
@@ -12,7 +13,8 @@ export type Terms =
   | { readonly kind: "collect"; readonly keyImage: string }
   /** Cancels the payment whose idempotency key is `of`. A run cancels at most one key. */
   | { readonly kind: "cancellation"; readonly of: string }
-  | { readonly kind: "merge"; readonly total: Amount }
+  /** Approves one merge for at most this fee. The wallet chooses its inputs. */
+  | { readonly kind: "merge"; readonly fee: bigint }
   /** Accepts an offer. The fee is deducted from `gets`. */
   | { readonly kind: "swap"; readonly keyImage: string; readonly gets: Amount; readonly pays: Amount }
   /** Creates an offer that lets anyone buy all or part of `gives`. The price of the full amount is `wants`. */
@@ -62,6 +64,16 @@ export function isCancellation(prefix: TxPrefix): boolean {
   return paysExactly(prefix, []) && prefix.outputs.some(isEmptyPayee);
 }
 
+/** Returns whether a transaction merges several of the account's outputs, and pays nobody else. */
+export function isMerge({ tx: { prefix }, spent }: LandedTx): boolean {
+  const hasMergeMemo = (txOut: TxOut) => {
+    const opened = openOutput(txOut);
+    const memo = opened && decryptMemo(txOut.eMemo, opened.sharedSecret);
+    return DEFRAGMENTATION_MEMO_TYPE.every((byte, i) => memo?.[i] === byte);
+  };
+  return spent.length > 1 && paysExactly(prefix, []) && prefix.outputs.every(hasMergeMemo);
+}
+
 export function fulfills(landed: LandedTx, terms: Terms): boolean {
   const { prefix } = landed.tx;
   switch (terms.kind) {
@@ -72,7 +84,7 @@ export function fulfills(landed: LandedTx, terms: Terms): boolean {
     case "cancellation":
       return landed.spent.length > 0 && isCancellation(prefix);
     case "merge":
-      return paysExactly(prefix, []) && sumOf(landed.spent, terms.total.tokenId) === terms.total.value;
+      return isMerge(landed);
     case "swap":
       return (
         landed.keyImages.includes(terms.keyImage) &&

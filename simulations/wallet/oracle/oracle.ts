@@ -4,7 +4,14 @@ import { checkEntries } from "./check-entries.ts";
 import { checkHints } from "./check-hints.ts";
 import { checkKeyErrors } from "./check-key-errors.ts";
 import { checkLookups } from "./check-lookups.ts";
-import { checkCancelled, checkDiscarded, checkPaid, checkSpending, checkVoid } from "./check-payments.ts";
+import {
+  checkCancelled,
+  checkDiscarded,
+  checkMerges,
+  checkPaid,
+  checkSpending,
+  checkVoid,
+} from "./check-payments.ts";
 import { checkOutputCounts, checkPrivacy } from "./check-privacy.ts";
 import { checkProofs } from "./check-proofs.ts";
 import { checkSeries } from "./check-series.ts";
@@ -18,6 +25,7 @@ export function findViolations(history: History, ledger: Ledger): Violation[] {
   const all = [
     ...checkProofs(ledger),
     ...checkSpending(history, facts),
+    ...checkMerges(history, facts),
     ...checkPaid(history, facts),
     ...checkVoid(history, facts),
     ...checkDiscarded(history),

@@ -51,3 +51,5 @@ export const PARTNER_COINS = [coin(PARTNER, 0n, { isRepeated: true }), ...coins(
 /** Funds that are deposited at the end of a run if the account cannot afford its remaining payments. */
 export const TOP_UP_COINS = [coin(MAIN, 0n), coin(MAIN, 1n)];
 export const CHAT_COINS = CHAT_ACCOUNTS.flatMap(({ main }) => coins(3, main, 0n));
+/** More outputs than one transaction can spend on this small ledger. */
+export const FRAGMENTED_COINS = coins(18, MAIN, 0n);

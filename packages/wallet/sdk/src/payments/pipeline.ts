@@ -43,6 +43,7 @@ import { dependsOnKey, type NamedTerms, type RepeatOptions, UNKNOWN_TERMS } from
 import { type BuildContext, hasOutdatedFees } from "./plan/build.ts";
 import { Drafter } from "./plan/drafter.ts";
 import { hasRequestedMemos, type Intent } from "./plan/intent.ts";
+import { MergeLeases } from "./plan/merge-leases.ts";
 import { type Earmarks, Planner, requireAcceptableFee } from "./plan/planner.ts";
 import { Reservations } from "./plan/reservations.ts";
 import { hasOtherOptions, requestsReplacement } from "./submit/replacement.ts";
@@ -82,6 +83,7 @@ export class Pipeline {
   readonly journal: Journal;
   readonly ledger: LedgerReader;
   readonly planner: Planner;
+  readonly mergeLeases: MergeLeases;
   readonly drafter: Drafter;
   readonly settler: Settler;
   readonly tracker: Tracker;
@@ -95,7 +97,8 @@ export class Pipeline {
     const journal = new Journal(account, records);
     const ledger = new LedgerReader(sync.source, network, options.clock);
     const reservations = new Reservations(journal, ledger.owned, options.softReservations === true);
-    const planner = new Planner({ ...options, ledger, reservations, tombstoneDistance });
+    const mergeLeases = new MergeLeases(records);
+    const planner = new Planner({ ...options, ledger, reservations, mergeLeases, tombstoneDistance });
     const settler = new Settler(account, ledger, journal, sync);
     const seriesLocks = new SeriesLocks(account, ledger);
     const drafter = new Drafter({ ...options, journal, settler, seriesLocks, planner });
@@ -116,6 +119,7 @@ export class Pipeline {
     this.journal = journal;
     this.ledger = ledger;
     this.planner = planner;
+    this.mergeLeases = mergeLeases;
     this.drafter = drafter;
     this.settler = settler;
   }

@@ -4,7 +4,6 @@
  * merge and never changes, so a retry cannot include later deposits.
  */
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { readU64le } from "@mobilecoin-ts/crypto";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";
 import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../amounts.ts";
@@ -14,8 +13,9 @@ import { identifySweep } from "./calls/keyless-records.ts";
 import type { GuardedCall } from "./calls/repeat-guard.ts";
 import { runStoppable } from "./calls/stoppable-call.ts";
 import type { PaymentContext } from "./context.ts";
-import { liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
-import { mergeIntent, type NextMerge, planMerge, waitForPending } from "./merge.ts";
+import { liveAttempts } from "./journal/state.ts";
+import { waitForPending } from "./merge.ts";
+import { findMergeFor, mergeAndPay } from "./merge-and-pay.ts";
 import { type AmountLike, amountWithToken, requireApproval } from "./model/arguments.ts";
 import { insufficientFunds, keyStoredWithOtherTerms, sweepKeyReused } from "./model/errors.ts";
 import { isReusedInLedger } from "./model/key-errors.ts";
@@ -156,8 +156,9 @@ class Sweep {
       }
     }
     const intent = { ...this.#createIntent(quote.amount), maxFee: quote.fee, beforeStoring: guard.claim };
-    await this.#merge(intent, quote.merges);
-    return pay(intent, this.#options);
+    return this.#mergeAndPay(intent, quote.merges).catch((error: unknown) => {
+      throw explainFixedAmount(error, intent);
+    });
   }
 
   #createIntent(value: bigint): Intent {
@@ -235,7 +236,9 @@ class Sweep {
   async #quoteFixed(intent: Intent): Promise<Quote> {
     const { journal, planner } = this.#core.pipeline;
     const { tokenId, amount } = intent.terms;
-    const next = await this.#findNextMerge(intent);
+    const next = await findMergeFor(this.#core, intent, this.#options).catch((error: unknown) => {
+      throw explainFixedAmount(error, intent);
+    });
     if (next !== undefined) return createQuote({ tokenId, amount, fee: next.fee, merges: next.stepsLeft });
     // An earlier transaction can still land with the fee that it was built with.
     let { fee } = await planner.readConditions(tokenId);
@@ -251,66 +254,23 @@ class Sweep {
     return quote;
   }
 
-  /** Merges outputs until one transaction can pay the intent. At most `approved` of this call's merges land. */
-  async #merge(intent: Intent, approved: number): Promise<void> {
-    const { pipeline, pay, random } = this.#core;
-    const defragId = readU64le(random(8));
-    // Another process may stop the sweep, and no merge may cost a fee after that.
-    const authorize = async () => requireNotStopped(await pipeline.journal.findOrNew(intent), intent);
-    for (let remaining = approved; ; ) {
-      const next = await this.#findNextMerge(intent, remaining);
-      this.#options.check?.();
-      if (next === undefined) return;
-      try {
-        const { id } = await pay({ ...mergeIntent(this.#core, next, defragId), authorize }, this.#options);
-        if ((await pipeline.waitForEnd(id, this.#options)).state.kind !== "void") remaining--;
-      } catch (error) {
-        // If another payment has taken an input, the merge is planned again.
-        if (!(error instanceof SdkError && error.is("SpentByAnotherPayment"))) throw error;
-      }
-    }
+  #mergeAndPay(intent: Intent, merges: number): Promise<Payment> {
+    const { pipeline, pay } = this.#core;
+    const waiting = this.#options;
+    return mergeAndPay(this.#core, intent, {
+      merges,
+      waiting,
+      async pay() {
+        waiting.check?.();
+        return pay(intent, waiting);
+      },
+      async sendMerge(merge) {
+        waiting.check?.();
+        const { id } = await pay(merge, waiting);
+        return (await pipeline.waitForEnd(id, waiting)).state.kind !== "void";
+      },
+    });
   }
-
-  /**
-   * Returns the next merge, or undefined if the payment needs none. Waits for pending payments that hold needed funds.
-   *
-   * @throws SdkError `InsufficientFunds`, `FeeTooHigh`, or `WouldNeedDefragmentation` if more than `maxMerges` are needed.
-   */
-  async #findNextMerge(intent: Intent, maxMerges = Number.POSITIVE_INFINITY): Promise<NextMerge | undefined> {
-    const { pipeline } = this.#core;
-    const { tokenId, amount } = intent.terms;
-    const limits = { maxFee: intent.maxFee, signal: this.#options.signal, isCheapest: true };
-    while (needsInputs(await pipeline.journal.findOrNew(intent))) {
-      await waitForPending(
-        this.#core,
-        (terms) => terms.purpose === "merge" && terms.tokenId === tokenId,
-        this.#options,
-      );
-      const plan = await planMerge(this.#core, { amount, tokenId }, limits)
-        .then((next) => ({ next: requireApproved(next, maxMerges) }))
-        .catch((error: unknown) => ({ error, blocker: pipeline.drafter.blockerOf(intent, error) }));
-      // The check follows the plan's sync, because another process or device may have made the payment with the funds.
-      if (!needsInputs(await pipeline.drafter.check(intent))) break;
-      if ("next" in plan) return plan.next;
-      if (plan.blocker === undefined) throw explainFixedAmount(plan.error, intent);
-      await pipeline.waitForEnd(plan.blocker, this.#options);
-    }
-    return undefined;
-  }
-}
-
-function needsInputs({ state: { kind } }: PaymentRecord): boolean {
-  return kind === "new" || kind === "void";
-}
-
-function requireApproved(next: NextMerge | undefined, maxMerges: number): NextMerge | undefined {
-  if (next === undefined || next.stepsLeft <= maxMerges) return next;
-  const { tokenId, stepsLeft: merges, amount, fee } = next;
-  throw new SdkError(
-    "WouldNeedDefragmentation",
-    `the account's outputs have changed, so the sweep needs ${merges} more merges instead of ${maxMerges}; repeat it with the same idempotency key`,
-    { data: { tokenId, merges, mergeAmount: amount - fee, mergeFee: fee } },
-  );
 }
 
 function explainFixedAmount(error: unknown, { terms: { amount, tokenId } }: Intent): unknown {

@@ -3,12 +3,11 @@
  * is stored outside the journal, and only a retry that the user requests pays from it.
  */
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { pause } from "@mobilecoin-ts/runtime";
-import { SdkError } from "../../error.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import type { PaymentContext } from "../context.ts";
-import { findOutcome, isStoppedFor, type PaymentState, requireNotStopped } from "../journal/state.ts";
-import { mergeSteps } from "../merge.ts";
+import { findOutcome, isStoppedFor, type PaymentState } from "../journal/state.ts";
+import { sendMerge } from "../merge.ts";
+import { mergeAndPay, needsMerges } from "../merge-and-pay.ts";
 import { readValue } from "../model/arguments.ts";
 import { keyCancelled, keyReused } from "../model/errors.ts";
 import type { WaitOptions } from "../model/prepared-payment.ts";
@@ -16,8 +15,7 @@ import { canonicalTerms, payeesOf, type RepeatOptions } from "../model/terms.ts"
 import type { Payee, PayOptions } from "../payee.ts";
 import { Payment } from "../payment.ts";
 import type { Intent } from "../plan/intent.ts";
-import { RENEWAL_MS } from "../submit/leases.ts";
-import { CallClaim, expireLeases } from "./call-claim.ts";
+import { CallClaim, expireLeases, keepRenewing } from "./call-claim.ts";
 import { callListener } from "./call-listener.ts";
 import { findReplacement, recordRequest } from "./call-order.ts";
 import { type CallOptions, type CallRecord, findCallRecord } from "./call-records.ts";
@@ -101,7 +99,7 @@ export async function payAndSave(
     await claim.take(toCallOptions(context, intent, options));
     const known = await pipeline.journal.findOrNew(intent);
     if (!isStoppedFor(known, intent)) await endCancellation(records, known);
-    void keepRenewing(context, claim, AbortSignal.any([ended.signal, closing]));
+    void keepRenewing(context.clock, () => claim.renew(), AbortSignal.any([ended.signal, closing]));
     await pipeline.journal.announce(id);
     callListener(() => options.savesCall?.onSaved(canonicalTerms(terms)));
   };
@@ -113,7 +111,7 @@ export async function payAndSave(
   };
   let failure: unknown;
   try {
-    return await calls.run(id, { kind: "composite" }, (stopped) =>
+    return await calls.run(id, { kind: "composite", terms }, (stopped) =>
       runStoppable(
         pipeline,
         { ...intent, signal: options.signal, stopped },
@@ -134,15 +132,6 @@ export async function payAndSave(
   }
 }
 
-async function keepRenewing({ clock }: PaymentContext, claim: CallClaim, ended: AbortSignal): Promise<void> {
-  for (;;) {
-    await pause(clock, Number(RENEWAL_MS), ended);
-    if (ended.aborted) return;
-    // The renewal before a transaction is stored reports any lasting failure.
-    await claim.renew().catch(() => {});
-  }
-}
-
 /** @param signal Also aborts if this process stops the payment. */
 async function payAfterMerges(
   context: PaymentContext,
@@ -151,24 +140,26 @@ async function payAfterMerges(
   options: SavingOptions,
   signal: AbortSignal,
 ): Promise<Payment> {
-  let remaining = options.savesCall?.merges ?? 0;
+  const merges = options.savesCall?.merges ?? 0;
   try {
     // Paying comes first, so that a key that has already paid causes no merge.
     return await context.pay(intent, options);
   } catch (error) {
-    if (remaining === 0 || !(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw error;
+    if (merges === 0 || !needsMerges(error)) throw error;
   }
-  const { maxFee } = intent;
-  for await (const step of mergeSteps(context, intent.terms, { signal, ...omitUndefined({ maxFee }) })) {
-    if (step.stepsLeft > remaining) break;
-    requireNotStopped(await context.pipeline.journal.findOrNew(intent), intent);
-    await options.savesCall?.check?.();
-    await claim.renew();
-    // A merge that fails costs nothing, so its approval remains for a retry.
-    await (await step.approve()).confirmed({ signal });
-    await claim.renew(--remaining);
-  }
-  return context.pay(intent, options);
+  return mergeAndPay(context, intent, {
+    merges,
+    waiting: { signal },
+    pay: () => context.pay(intent, options),
+    async sendMerge(merge, remaining) {
+      await options.savesCall?.check?.();
+      await claim.renew();
+      // A merge that fails costs nothing, so its approval remains for a retry.
+      await (await sendMerge(context, merge, { signal })).confirmed({ signal });
+      await claim.renew(remaining - 1);
+      return true;
+    },
+  });
 }
 
 /** Returns a key's saved call, or undefined if it has none, or if its payment has other terms. */

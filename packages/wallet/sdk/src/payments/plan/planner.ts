@@ -27,6 +27,7 @@ import { chooseInputs } from "./coin-selection.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
 import type { Intent } from "./intent.ts";
+import type { MergeLeases } from "./merge-leases.ts";
 import { randomBelow } from "./mixins.ts";
 import type { Conditions } from "./output-planner.ts";
 import type { Reservations } from "./reservations.ts";
@@ -59,6 +60,7 @@ export interface PlannerOptions {
   readonly network: PaymentAccess;
   readonly ledger: LedgerReader;
   readonly reservations: Reservations;
+  readonly mergeLeases: MergeLeases;
   readonly earmarks: Earmarks;
   readonly random: RandomBytes;
   readonly tombstoneDistance: bigint;
@@ -122,6 +124,29 @@ export class Planner {
   /** Returns the available outputs that no open payment uses. Offers and merges try these first. */
   listUnused(tokenId: bigint): readonly WalletTxOut[] {
     return this.#options.reservations.filterUnused(this.available(tokenId));
+  }
+
+  /**
+   * Returns the outputs to leave to the payments that they were merged for. There are none unless the other outputs cover
+   * the need and its fee, counting the inputs of pending payments, whose change will return. A merged output is worth less
+   * than its payment, so the other outputs do cover the need if the balance suffices for all payments.
+   *
+   * @param isForeign Selects further outputs to leave.
+   */
+  async findSpared(
+    need: Need,
+    fee: bigint,
+    isForeign: (output: WalletTxOut) => boolean = () => false,
+  ): Promise<ReadonlySet<UnverifiedTxOut>> {
+    const { ledger, mergeLeases } = this.#options;
+    const unspent = ledger.owned.unspent(need.terms.tokenId);
+    const spared = new Set([
+      ...(await mergeLeases.filterLeased(unspent, need.id)),
+      ...unspent.filter(isForeign),
+    ]);
+    if (spared.size === 0) return spared;
+    const others = this.#coveringOutputs(need).filter((output) => !spared.has(output));
+    return sumOf(others) >= need.terms.amount + fee ? spared : new Set();
   }
 
   /**
@@ -284,7 +309,7 @@ export class Planner {
       named === undefined
         ? chooseInputs({
             ...{ ...cost, fixed, txOutCount: network.txOutCount },
-            ...this.#candidates(intent, options),
+            ...this.#candidates(intent, options, await this.findSpared(intent, cost.fee)),
             mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
             locks:
               intent.isUnkeyed || isRandomKey(lockNameOf(intent))
@@ -318,6 +343,7 @@ export class Planner {
   #candidates(
     { id, terms: { tokenId }, isSelectable = () => true, spendsUnverified }: Intent,
     { isContested, isUnsigned }: PlanOptions,
+    spared: ReadonlySet<UnverifiedTxOut>,
   ) {
     const { ledger, reservations, random } = this.#options;
     // The older an unverified output is, the more likely it has been spent.
@@ -336,7 +362,7 @@ export class Planner {
         held.push({ output, since: holder.createdAt });
         return false;
       });
-    const available = this.available(tokenId, id);
+    const available = this.available(tokenId, id).filter((output) => !spared.has(output));
     const unused = isUnsigned
       ? new Set<UnverifiedTxOut>(reservations.filterUnused(available, id))
       : undefined;

@@ -41,6 +41,7 @@ interface Call {
 interface CallDetails {
   /** Only `send` calls take turns. A `composite` call, such as a sweep, makes one after its merges, and `prepare` sends nothing. */
   readonly kind: "send" | "composite" | "prepare";
+  /** The terms, if the call has fixed them from its start. */
   readonly terms?: PaymentTerms | undefined;
   hasResult?: boolean;
   /** The submission that the call last ran. */

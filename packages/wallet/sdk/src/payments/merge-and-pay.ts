@@ -1,0 +1,88 @@
+/**
+ * Sends a payment after its approved merges. Any number of these calls can run on one store: a merge that loses its inputs
+ * is planned again without using up an approval, and a lease keeps the merged outputs for their payment (see `MergeLeases`).
+ */
+import { readU64le } from "@mobilecoin-ts/crypto";
+import { SdkError } from "../error.ts";
+import { keepRenewing } from "./calls/call-claim.ts";
+import type { PaymentContext } from "./context.ts";
+import { type PaymentRecord, requireNotStopped } from "./journal/state.ts";
+import { findNextMerge, hasLostInputs, mergeIntent, type NextMerge } from "./merge.ts";
+import type { WaitOptions } from "./model/prepared-payment.ts";
+import type { Payment } from "./payment.ts";
+import type { Intent } from "./plan/intent.ts";
+
+interface MergingCall {
+  /** The number of approved merges. */
+  readonly merges: number;
+  readonly waiting: WaitOptions;
+  /**
+   * Sends a merge, waits for its end, and returns whether it may have landed.
+   *
+   * @param remaining The number of approved merges that have not landed, including this one.
+   */
+  readonly sendMerge: (merge: Intent, remaining: number) => Promise<boolean>;
+  readonly pay: () => Promise<Payment>;
+}
+
+/**
+ * Merges outputs until one transaction can pay the intent, and then pays it. At most `call.merges` merges land.
+ *
+ * @throws SdkError Any error from `findNextMerge` or from the call's functions.
+ */
+export async function mergeAndPay(core: PaymentContext, intent: Intent, call: MergingCall): Promise<Payment> {
+  const { journal, mergeLeases, tracker } = core.pipeline;
+  const ended = new AbortController();
+  let defragId = readU64le(core.random(8));
+  const renew = async () => {
+    defragId = await mergeLeases.renew(intent.id, defragId);
+  };
+  // Another process may stop the payment, and no merge may cost a fee after that.
+  const authorize = async () => requireNotStopped(await journal.findOrNew(intent), intent);
+  let renewing: Promise<void> | undefined;
+  try {
+    for (let remaining = call.merges; ; ) {
+      const { blockCount } = core.source.outputs;
+      const next = await findMergeFor(core, intent, call.waiting, remaining);
+      try {
+        if (next === undefined) return await call.pay();
+        await renew();
+        renewing ??= keepRenewing(core.clock, renew, AbortSignal.any([ended.signal, tracker.closing]));
+        if (await call.sendMerge({ ...mergeIntent(core, next, defragId), authorize }, remaining)) remaining--;
+      } catch (error) {
+        // Another payment may have taken the planned outputs. Without a new block, the same plan would follow.
+        const isOvertaken = needsMerges(error) && core.source.outputs.blockCount > blockCount;
+        if (!(next === undefined ? isOvertaken : hasLostInputs(error))) throw error;
+      }
+    }
+  } finally {
+    ended.abort();
+    // A lease that is not released expires, and a closing wallet must not wait for the store.
+    const released = renewing?.then(() => mergeLeases.release(intent.id)).catch(() => {});
+    if (!tracker.closing.aborted) await released;
+  }
+}
+
+/** Works like `findNextMerge`, but returns undefined if the intent's key has a transaction or has paid. */
+export async function findMergeFor(
+  core: PaymentContext,
+  intent: Intent,
+  waiting: WaitOptions,
+  maxMerges = Number.POSITIVE_INFINITY,
+): Promise<NextMerge | undefined> {
+  const { journal, drafter } = core.pipeline;
+  if (!needsInputs(await journal.findOrNew(intent))) return undefined;
+  const { id, terms, fee, maxFee } = intent;
+  // The check follows the plan's sync, because another process or device may have made the payment with the funds.
+  const isStillNeeded = async () => needsInputs(await drafter.check(intent));
+  return findNextMerge(core, { id, terms, fee, maxFee, maxMerges, isCheapest: true, isStillNeeded }, waiting);
+}
+
+/** Returns whether a payment has failed because its funds are spread over too many outputs. */
+export function needsMerges(error: unknown): boolean {
+  return error instanceof SdkError && error.is("WouldNeedDefragmentation");
+}
+
+function needsInputs({ state: { kind } }: PaymentRecord): boolean {
+  return kind === "new" || kind === "void";
+}
