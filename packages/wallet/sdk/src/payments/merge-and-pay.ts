@@ -2,11 +2,11 @@
  * Sends a payment after its approved merges. Any number of these calls can run on one store: a merge that loses its inputs
  * is planned again without using up an approval, and a lease keeps the merged outputs for their payment (see `MergeLeases`).
  */
-import { readU64le } from "@mobilecoin-ts/crypto";
+import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
 import { SdkError } from "../error.ts";
 import { keepRenewing } from "./calls/call-claim.ts";
 import type { PaymentContext } from "./context.ts";
-import { type PaymentRecord, requireNotStopped } from "./journal/state.ts";
+import { failureOf, liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
 import { findNextMerge, hasLostInputs, mergeIntent, type NextMerge } from "./merge.ts";
 import type { WaitOptions } from "./model/prepared-payment.ts";
 import type { Payment } from "./payment.ts";
@@ -45,13 +45,13 @@ export async function mergeAndPay(core: PaymentContext, intent: Intent, call: Me
       const { blockCount } = core.source.outputs;
       const next = await findMergeFor(core, intent, call.waiting, remaining);
       try {
-        if (next === undefined) return await call.pay();
+        if (next === undefined) return await awaitConflict(core, await call.pay(), call.waiting);
         await renew();
         renewing ??= keepRenewing(core.clock, renew, AbortSignal.any([ended.signal, tracker.closing]));
         if (await call.sendMerge({ ...mergeIntent(core, next, defragId), authorize }, remaining)) remaining--;
       } catch (error) {
         // Another payment may have taken the planned outputs. Without a new block, the same plan would follow.
-        const isOvertaken = needsMerges(error) && core.source.outputs.blockCount > blockCount;
+        const isOvertaken = needsNewPlan(error) && core.source.outputs.blockCount > blockCount;
         if (!(next === undefined ? isOvertaken : hasLostInputs(error))) throw error;
       }
     }
@@ -61,6 +61,35 @@ export async function mergeAndPay(core: PaymentContext, intent: Intent, call: Me
     const released = renewing?.then(() => mergeLeases.release(intent.id)).catch(() => {});
     if (!tracker.closing.aborted) await released;
   }
+}
+
+/**
+ * Returns a payment that a node has accepted. Two processes can store transactions with a common input at the same moment,
+ * which is likely if both have waited for one merge. In that case, it first waits until the ledger has chosen one.
+ *
+ * @throws SdkError `SpentByAnotherPayment` if the payment has lost.
+ */
+export async function awaitConflict(
+  { pipeline }: PaymentContext,
+  payment: Payment,
+  waiting: WaitOptions,
+): Promise<Payment> {
+  const { journal } = pipeline;
+  const listInputs = (record: PaymentRecord) =>
+    liveAttempts(record).flatMap(({ keyImages }) => keyImages.map((keyImage) => bytesToHex(keyImage)));
+  const findFailure = async () => {
+    await pipeline.reload();
+    const own = await journal.read(payment.id);
+    const inputs = new Set(listInputs(own));
+    const hasConflict = [...journal.open.values()]
+      .filter(({ id, state }) => id !== own.id && state.kind === "pending")
+      .some((other) => listInputs(other).some((input) => inputs.has(input)));
+    return failureOf(hasConflict ? await pipeline.waitForEnd(own.id, waiting) : own);
+  };
+  // The payment has been sent, so the caller must receive it even if the store or the wait fails.
+  const failure = await findFailure().catch(() => undefined);
+  if (hasLostInputs(failure)) throw failure;
+  return payment;
 }
 
 /** Works like `findNextMerge`, but returns undefined if the intent's key has a transaction or has paid. */
@@ -78,9 +107,9 @@ export async function findMergeFor(
   return findNextMerge(core, { id, terms, fee, maxFee, maxMerges, isCheapest: true, isStillNeeded }, waiting);
 }
 
-/** Returns whether a payment has failed because its funds are spread over too many outputs. */
-export function needsMerges(error: unknown): boolean {
-  return error instanceof SdkError && error.is("WouldNeedDefragmentation");
+/** Returns whether a payment has failed because its funds are spread over too many outputs, or because it lost an input. */
+export function needsNewPlan(error: unknown): boolean {
+  return hasLostInputs(error) || (error instanceof SdkError && error.is("WouldNeedDefragmentation"));
 }
 
 function needsInputs({ state: { kind } }: PaymentRecord): boolean {

@@ -101,7 +101,7 @@ export function sendMerge(core: PaymentContext, merge: Intent, waiting: WaitOpti
   return core.runSpendingCall({ id: merge.id, signal: waiting.signal }, () => core.pay(merge, waiting));
 }
 
-/** Returns whether a merge has failed because another payment took an input. Such a merge never lands, and costs nothing. */
+/** Returns whether a payment has failed because another one took an input. It never lands, and costs nothing. */
 export function hasLostInputs(error: unknown): boolean {
   return error instanceof SdkError && error.is("SpentByAnotherPayment");
 }

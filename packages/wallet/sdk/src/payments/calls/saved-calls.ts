@@ -7,7 +7,7 @@ import type { WalletRecords } from "../../store/wallet-records.ts";
 import type { PaymentContext } from "../context.ts";
 import { findOutcome, isStoppedFor, type PaymentState } from "../journal/state.ts";
 import { sendMerge } from "../merge.ts";
-import { mergeAndPay, needsMerges } from "../merge-and-pay.ts";
+import { awaitConflict, mergeAndPay, needsNewPlan } from "../merge-and-pay.ts";
 import { readValue } from "../model/arguments.ts";
 import { keyCancelled, keyReused } from "../model/errors.ts";
 import type { WaitOptions } from "../model/prepared-payment.ts";
@@ -141,11 +141,12 @@ async function payAfterMerges(
   signal: AbortSignal,
 ): Promise<Payment> {
   const merges = options.savesCall?.merges ?? 0;
+  if (merges === 0) return context.pay(intent, options);
   try {
     // Paying comes first, so that a key that has already paid causes no merge.
-    return await context.pay(intent, options);
+    return await awaitConflict(context, await context.pay(intent, options), { signal });
   } catch (error) {
-    if (merges === 0 || !needsMerges(error)) throw error;
+    if (!needsNewPlan(error)) throw error;
   }
   return mergeAndPay(context, intent, {
     merges,
