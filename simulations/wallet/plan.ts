@@ -55,7 +55,9 @@ const CONCURRENT_MERGES_ODDS = 25;
 
 export type Feature = keyof typeof FEATURE_ODDS | "concurrentMerges";
 
-const FEATURES = Object.keys(FEATURE_ODDS).filter((name): name is Feature => name in FEATURE_ODDS);
+const FEATURES = Object.keys(FEATURE_ODDS).filter(
+  (name): name is keyof typeof FEATURE_ODDS => name in FEATURE_ODDS,
+);
 
 /** The configuration of one run. */
 export interface Plan {
@@ -74,7 +76,7 @@ export interface Plan {
 export function planOf(seed: number, hasRealProofs: boolean): Plan {
   const random = new FuzzRandom(seed, 0);
   const hasFog = random.once(3);
-  const features = new Set(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
+  const features = new Set<Feature>(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
   if (new FuzzRandom(seed, 5).once(CONCURRENT_MERGES_ODDS)) {
     const kept = [...features].filter((feature) =>
       ["secondProcess", "paged", "softReservations"].includes(feature),

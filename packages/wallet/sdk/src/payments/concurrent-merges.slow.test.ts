@@ -4,7 +4,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";
 import { FEE, ledgerOfStrangers, MOB, OTHER_FEE, QUICKLY, walletOf } from "../testing/people.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
-import { LEASE_MS } from "./submit/leases.ts";
+import { LEASE_MS } from "./model/lease-time.ts";
 
 const alice = AccountKey.random();
 const to = AccountKey.random().defaultSubaddress;

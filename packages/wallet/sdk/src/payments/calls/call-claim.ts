@@ -3,25 +3,15 @@
  * still pay. A process removes an expired lease before it reports the key as unpaid, and a call renews its lease just before
  * it stores a transaction. A call that was suspended therefore never sends a payment that was shown as unpaid.
  */
-import { type Clock, pause, wallClock } from "@mobilecoin-ts/runtime";
+import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../../error.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import { keyReused } from "../model/errors.ts";
 import { isReusedInLedger, readKeyRejection } from "../model/key-errors.ts";
+import { isCurrent, readTime } from "../model/lease-time.ts";
 import { canonicalTerms, type NamedTerms } from "../model/terms.ts";
-import { LEASE_MS, RENEWAL_MS } from "../submit/leases.ts";
+import { RENEWAL_MS } from "../submit/leases.ts";
 import { type CallLease, type CallRecord, updateCallRecord } from "./call-records.ts";
-
-/** Returns the time for a lease, in milliseconds since the Unix epoch. */
-export function readTime(): bigint {
-  return BigInt(Math.floor(wallClock.now()));
-}
-
-/** Returns whether a lease has not expired. */
-export function isCurrent({ renewedAt }: Pick<CallLease, "renewedAt">): boolean {
-  // The wall clock may have been set back.
-  return Math.abs(Number(readTime() - renewedAt)) < LEASE_MS;
-}
 
 /** Renews a lease regularly until `ended` aborts. Never throws. */
 export async function keepRenewing(

@@ -6,7 +6,7 @@
 import { f, message } from "@mobilecoin-ts/wire";
 import type { WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
-import { isCurrent, readTime } from "../calls/call-claim.ts";
+import { isCurrent, readTime } from "../model/lease-time.ts";
 
 /** The record kind. The store has one record, with all leases. */
 const LEASES = "merge leases";

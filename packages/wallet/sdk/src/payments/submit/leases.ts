@@ -7,8 +7,7 @@
 import { type Clock, pause, wallClock } from "@mobilecoin-ts/runtime";
 import type { Journal } from "../journal/journal.ts";
 import type { PaymentRecord } from "../journal/state.ts";
-
-export const LEASE_MS = 60_000n;
+import { LEASE_MS } from "../model/lease-time.ts";
 
 /** The age at which a lease is renewed, in milliseconds. */
 export const RENEWAL_MS = 20_000n;
