@@ -90,3 +90,22 @@ test("the greater code wins between two undated profiles, in any order", async (
     for (const device of devices)
       expect((await device.read(messages)).isAddressShared).toBe(String(device.wallet.address) === winner);
 });
+
+test("a request under an undated profile is replaced by a wallet that has read neither", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const old = await messenger.open("bob");
+  await request(old, [createProfile(old)]);
+  const next = await messenger.open("bob", { seed: "new wallet" });
+  messenger.post("bob", await next.chat.addressMessage());
+  expect(await alice.listStatuses()).toEqual(["replaced"]);
+});
+
+test("only the winner of two undated profiles has an open request", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const devices = [await messenger.open("bob"), await messenger.open("bob", { seed: "new wallet" })];
+  messenger.messages.push(...devices.map(createProfile));
+  for (const device of devices) await request(device);
+  expect((await alice.listStatuses()).toSorted()).toEqual(["open", "replaced"]);
+});
