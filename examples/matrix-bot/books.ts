@@ -14,7 +14,10 @@ const SCHEMA = `
   );
   CREATE INDEX IF NOT EXISTS open_commands ON commands (is_done) WHERE NOT is_done;
   CREATE TABLE IF NOT EXISTS deposits (id TEXT PRIMARY KEY, user TEXT, value INTEGER);
-  -- Values are in picoMOB. A withdrawal is a transfer without a payee.
+  CREATE TABLE IF NOT EXISTS posted_replies (command TEXT PRIMARY KEY, text TEXT);
+  -- The payments that were reported to the operator. A value or a token id can exceed SQLite's signed integers.
+  CREATE TABLE IF NOT EXISTS reports (id TEXT PRIMARY KEY, value TEXT, token TEXT, hint TEXT);
+  -- Values are in picoMOB. A withdrawal is a transfer without a payee, and its value is 0 once it is refunded.
   CREATE TABLE IF NOT EXISTS transfers (id TEXT PRIMARY KEY, payer TEXT, payee TEXT, value INTEGER, fee INTEGER);
   CREATE VIEW IF NOT EXISTS entries AS
     SELECT user, value FROM deposits
@@ -36,6 +39,16 @@ export interface Batch {
   readonly messages: readonly Message[];
   /** Each room's commands, oldest first. */
   readonly commands: readonly Message[];
+  /** The bot's own replies, each with its command's id. */
+  readonly replies?: readonly { readonly command: string; readonly text: string }[];
+}
+
+/** A payment to the bot's wallet. Its id is its output's. */
+export interface Payment {
+  readonly id: string;
+  readonly amount: { readonly value: bigint; readonly tokenId: bigint };
+  /** What is known about the payer. */
+  readonly hint: string;
 }
 
 /** The result of a command, which is stored before the bot acts on it. */
@@ -61,15 +74,17 @@ export class Books {
   }
 
   /** Stores a batch together with its token, so that a crash cannot skip an event. */
-  saveBatch({ token, rooms, messages, commands }: Batch): void {
+  saveBatch({ token, rooms, messages, commands, replies = [] }: Batch): void {
     const addRoom = this.#database.prepare("INSERT OR IGNORE INTO rooms VALUES (?)");
     const columns = "(id, room, author, text) VALUES (:id, :room, :author, :text)";
     const addMessage = this.#database.prepare(`INSERT OR IGNORE INTO messages ${columns}`);
     const addCommand = this.#database.prepare(`INSERT OR IGNORE INTO commands ${columns}`);
+    const addReply = this.#database.prepare("INSERT OR IGNORE INTO posted_replies VALUES (:command, :text)");
     this.#transact(() => {
       for (const room of rooms) addRoom.run(room);
       for (const message of messages) addMessage.run({ ...message });
       for (const command of commands) addCommand.run({ ...command });
+      for (const reply of replies) addReply.run(reply);
       this.#database.prepare("REPLACE INTO sync VALUES (1, ?)").run(token);
     });
   }
@@ -95,9 +110,68 @@ export class Books {
     });
   }
 
+  /** Stores the payments that are neither credited nor stored yet, and returns them. */
+  addUncredited(payments: readonly Payment[]): Payment[] {
+    const insert = this.#database.prepare(
+      "INSERT OR IGNORE INTO reports SELECT :id, :value, :token, :hint WHERE :id NOT IN (SELECT id FROM deposits)",
+    );
+    const add = ({ id, amount, hint }: Payment) =>
+      insert.run({ id, value: String(amount.value), token: String(amount.tokenId), hint }).changes > 0;
+    return this.#transact(() => payments.filter(add));
+  }
+
+  listUncredited(): Payment[] {
+    const rows = this.#database
+      .prepare("SELECT * FROM reports WHERE id NOT IN (SELECT id FROM deposits)")
+      .all();
+    return rows.map(({ id, value, token, hint }) => {
+      const amount = { value: BigInt(String(value)), tokenId: BigInt(String(token)) };
+      return { id: String(id), amount, hint: String(hint) };
+    });
+  }
+
+  /** Credits a reported payment under its own id, so that no room can credit it again, and returns its value. */
+  creditByHand(id: string, user: string): bigint {
+    return this.#transact(() => {
+      const amount = this.listUncredited().find((payment) => payment.id === id)?.amount;
+      if (amount === undefined) throw new Error(`payment ${id} is unknown or already credited; check its id`);
+      if (amount.tokenId !== 0n)
+        throw new Error(`payment ${id} is not in MOB; return it from the wallet instead`);
+      const findUser =
+        "SELECT 1 FROM messages WHERE author = :user UNION SELECT 1 FROM commands WHERE author = :user";
+      if (this.#database.prepare(findUser).get({ user }) === undefined)
+        throw new Error(
+          `the bot has no message from ${user}; check the id, or ask that user to send !balance`,
+        );
+      this.#database.prepare("INSERT INTO deposits VALUES (?, ?, ?)").run(id, user, amount.value);
+      return amount.value;
+    });
+  }
+
+  /** Returns the sum of all balances. */
+  readTotal(): bigint {
+    return BigInt(
+      String(this.#database.prepare("SELECT sum(value) AS total FROM entries").get()?.total ?? 0),
+    );
+  }
+
   readBalance(user: string): bigint {
     const row = this.#database.prepare("SELECT sum(value) AS total FROM entries WHERE user = ?").get(user);
     return BigInt(String(row?.total ?? 0));
+  }
+
+  isDecided(id: string): boolean {
+    return (
+      this.#database.prepare("SELECT 1 FROM commands WHERE id = ? AND reply NOTNULL").get(id) !== undefined
+    );
+  }
+
+  /** Returns the bot's reply to a command, if a sync has delivered one. */
+  findPostedReply(id: string): string | undefined {
+    return this.#database
+      .prepare("SELECT text FROM posted_replies WHERE command = ?")
+      .get(id)
+      ?.text?.toString();
   }
 
   /** Returns a command's stored reply. If it has none, calls `decide` and stores the result in the same transaction. */
@@ -116,9 +190,15 @@ export class Books {
   }
 
   /** Returns the value that a command has withdrawn from the books, if any. */
-  findWithdrawal(id: string): bigint | undefined {
+  findWithdrawal(id: string): bigint | "refunded" | undefined {
     const row = this.#database.prepare("SELECT value FROM transfers WHERE id = ? AND payee IS NULL").get(id);
-    return typeof row?.value === "bigint" ? row.value : undefined;
+    if (typeof row?.value !== "bigint") return undefined;
+    return row.value === 0n ? "refunded" : row.value;
+  }
+
+  /** Returns a withdrawal's value to its payer. The fee stays, because the cancellation has cost one too. */
+  refund(id: string): void {
+    this.#database.prepare("UPDATE transfers SET value = 0 WHERE id = ? AND payee IS NULL").run(id);
   }
 
   finish(id: string): void {

@@ -1,12 +1,14 @@
 // The books are valid at every instant, so the bot can be killed instead of stopped.
 import { setTimeout } from "node:timers/promises";
-import { localNetwork, openChat, openWallet } from "@mobilecoin-ts/client";
+import { formatAmount, localNetwork, openChat, openWallet } from "@mobilecoin-ts/client";
 import { fileStore } from "@mobilecoin-ts/client/files";
 import { Books, type Message } from "./books.ts";
 import { Bot } from "./bot.ts";
+import { cancelWithdrawal, listIncoming } from "./ledger.ts";
 import { isRejection, Matrix } from "./matrix.ts";
 
 const RETRY_MS = 5000;
+const WITHDRAWAL_TIMEOUT_MS = 120_000;
 
 function readSetting(name: string): string {
   const value = process.env[name];
@@ -28,7 +30,7 @@ const wallet = await openWallet({
 const books = new Books("books.sqlite");
 const domain = user.slice(user.indexOf(":") + 1);
 const chat = openChat(wallet, { domain, user, send: (room, text) => matrix.send(room, text) });
-const bot = new Bot(chat, books, matrix);
+const bot = new Bot(chat, books, matrix, wallet);
 
 /** Repeats a step until it succeeds. */
 async function retry<Result>(subject: string, step: () => Promise<Result>): Promise<Result> {
@@ -51,7 +53,14 @@ async function startCommands(): Promise<void> {
     running.add(command.id);
     const reply = await retry(`Booking ${command.id}`, () => bot.book(command));
     void retry(`Command ${command.id}`, () => finish(command, reply));
+    if (books.findWithdrawal(command.id) !== undefined) void cancelIfLate(command);
   }
+}
+
+/** Cancels a withdrawal that keeps failing or stays pending. The next attempt to perform it reports the refund. */
+async function cancelIfLate({ id }: Message): Promise<void> {
+  await setTimeout(WITHDRAWAL_TIMEOUT_MS);
+  if (running.has(id)) await retry(`Cancelling ${id}`, () => cancelWithdrawal(wallet, books, id));
 }
 
 async function finish(command: Message, reply: string): Promise<void> {
@@ -64,10 +73,22 @@ async function finish(command: Message, reply: string): Promise<void> {
   running.delete(command.id);
 }
 
-// Catch up with the ledger first, so that a tip is not rejected for a deposit that arrived while the bot was down.
+let reportedBlocks = 0n;
+
+/** Reports the wallet's new payments that no room has credited. */
+async function reportPayments(): Promise<void> {
+  const { blockCount } = wallet.snapshot;
+  const payments = await listIncoming(wallet, reportedBlocks);
+  if (payments.length > 0) for (const room of books.listRooms()) await bot.settle(room);
+  bot.report(payments);
+  reportedBlocks = blockCount;
+}
+
+// Catch up with the ledger first, so that the bot knows of the deposits and withdrawals that its books lack.
 await retry("Syncing the wallet", () => wallet.sync());
 chat.subscribe((rooms) => rooms.forEach(settle));
 for (const room of books.listRooms()) await settle(room);
+console.log(`The wallet holds ${formatAmount(wallet.snapshot.amounts().total)}.`);
 console.log(`${user} is running. Press Ctrl-C to stop.`);
 
 // The first batch comes before any resumed command, because a member may have shared a new address since.
@@ -77,5 +98,6 @@ for (let waitMs = 0; ; waitMs = 30_000) {
   );
   books.saveBatch(batch);
   for (const room of new Set(batch.messages.map(({ room }) => room))) await settle(room);
+  await retry("Reading the wallet's history", reportPayments);
   await startCommands();
 }

@@ -22,7 +22,7 @@ const replySchema = z.object({
   "m.relates_to": z.object({ "m.in_reply_to": z.object({ event_id: z.string() }) }),
 });
 
-test("the Matrix bot's books stay exact after kills, new wallet stores and a replay in reverse", {
+test("the Matrix bot's books stay exact after kills, new wallet stores, a replay in reverse and removals", {
   timeout: 900_000,
 }, async ({ skip }) => {
   if (synapsePath === undefined) return skip("a program is missing (set SYNAPSE_PATH)");
@@ -189,12 +189,99 @@ test("the Matrix bot's books stay exact after kills, new wallet stores and a rep
   for (const id of withdrawals) await expectReply(id, expect.stringContaining("Sent 1 MOB"));
   await expectBalances("1.47", "2.47");
 
-  // The ledger agrees: 10 MOB were deposited and 6 MOB withdrawn, and each payment cost its payer 0.0004 MOB.
+  // A mention names the recipient only if it is unambiguous.
+  const pill = (label: string, link = `https://matrix.to/#/${encodeURIComponent(bob.id)}`) =>
+    `<a href="${link}">${label}</a>`;
+  const inReply = { "m.relates_to": { "m.in_reply_to": { event_id: buried } } };
+  const mention = (body: string, html?: string, others: object = {}) =>
+    annUser.send(roomId, "m.room.message", {
+      msgtype: "m.text",
+      body,
+      ...(html && { format: "org.matrix.custom.html", formatted_body: html }),
+      "m.mentions": { user_ids: [bob.id] },
+      ...others,
+    });
+  const several = { "m.mentions": { user_ids: [tipbot.id, bob.id] } };
+  const quotation = `<mx-reply><blockquote>${pill("Bot", `https://matrix.to/#/${tipbot.id}`)} Hi</blockquote></mx-reply>`;
+  const clear = [
+    await mention("!tip Bob 9 MOB 0.1 MOB thanks", `!tip ${pill("Bob 9 MOB")} 0.1 MOB thanks`),
+    await mention("!tip Bob: 0.1 MOB", `!tip ${pill("Bob", `matrix:u/${bob.id.slice(1)}`)}: 0.1 MOB`),
+    await mention("!tip Bob Smith 0.1 MOB"),
+    await mention(`> <${tipbot.id}> Hi\n\n!tip Bob 0.1 MOB`, `${quotation}!tip ${pill("Bob")} 0.1 MOB`, {
+      ...inReply,
+      ...several,
+    }),
+  ];
+  const unclear = [
+    await mention("!tip Bob 0.1 MOB", undefined, several),
+    await mention("!tip Carol 0.1 MOB", undefined, inReply),
+    await mention("!tip Carol 0.1 MOB from Bob"),
+    await mention("!tip Carol 0.1 MOB from Bob", `!tip Carol 0.1 MOB from ${pill("Bob")}`),
+    await mention(
+      "!tip Bob Ann 0.1 MOB",
+      `!tip ${pill("Bob")} ${pill("Ann", `matrix:u/ann:localhost`)} 0.1 MOB`,
+    ),
+    await mention(`!tip ${tipbot.id} 0.1 MOB`, `!tip ${pill(tipbot.id)} 0.1 MOB`),
+  ];
+  for (const id of clear) await expectReply(id, `Tipped 0.1 MOB to ${bob.id}.`);
+  for (const id of unclear) await expectReply(id, expect.stringContaining("Mention one recipient"));
+  await expectBalances("1.07", "2.87");
+
+  // The bot may not write in a second room, which must not cost the first room its replies.
+  const muted = await annUser.createRoom();
+  const levelsPath = `/rooms/${muted}/state/m.room.power_levels`;
+  const { users } = z
+    .object({ users: z.record(z.string(), z.number()) })
+    .parse(await annUser.call("GET", levelsPath));
+  await annUser.call("PUT", levelsPath, { users: { ...users, [tipbot.id]: -1 } });
+  await annUser.call("POST", `/rooms/${muted}/invite`, { user_id: tipbot.id });
+  await poll(() => books.prepare("SELECT id FROM rooms").all()).toHaveLength(2);
   await kill(bot);
+  const queries: string[] = [];
+  for (let i = 0; i < 3; i++) {
+    await annUser.send(muted, "m.room.message", { msgtype: "m.text", body: "!balance" });
+    queries.push(await ann.say("!balance"));
+  }
+  bot = await startBot();
+  for (const id of queries) await expectReply(id, "Your balance is 1.07 MOB.");
+  await bot.says(/Cannot reply/);
+
+  // The bot reads what was written before and during its absence, but runs only the commands from before.
+  const moderate = (action: string) =>
+    annUser.call("POST", `/rooms/${roomId}/${action}`, { user_id: tipbot.id });
+  const isStored = (table: string, id: string) =>
+    books.prepare(`SELECT 1 FROM ${table} WHERE id = ?`).get(id) !== undefined;
+  for (const removal of ["kick", "ban", "leave"]) {
+    await kill(bot);
+    const buriedTip = await ann.say(`!tip ${bob.id} 0.1 MOB`);
+    // A banned user cannot page back to that tip.
+    for (let i = 0; i < (removal === "ban" ? 110 : 0); i++) await ann.say(`message ${i}`);
+    const last = await annUser.send(roomId, PAYMENT_EVENT, { text: `before the ${removal}` });
+    await (removal === "leave" ? tipbot.call("POST", `/rooms/${roomId}/leave`, {}) : moderate(removal));
+    const missed = await annUser.send(roomId, PAYMENT_EVENT, { text: `after the ${removal}` });
+    const ignored = await ann.say(`!tip ${bob.id} 0.1 MOB`);
+    bot = await startBot();
+    await poll(() => isStored("messages", last)).toBe(true);
+
+    if (removal === "ban") await moderate("unban");
+    await moderate("invite");
+    await poll(() => [isStored("messages", missed), isStored("commands", buriedTip)]).toEqual([true, true]);
+    expect(isStored("commands", ignored)).toBe(false);
+  }
+  await expectBalances("0.77", "3.17");
+
+  // The operator hears of a payment that belongs to no room, and credits it by hand.
   const botWallet = parts.use(await openWallet({ network, account: phrase }));
+  await devnet.fund(botWallet.address, parseAmount("1 MOB"));
+  const [, paymentId = ""] = await bot.says(/Payment (\w+) of 1 MOB is not credited/);
+  await startCommand("npm", ["run", "payments", "credit", paymentId, ann.id], { cwd }).succeeds();
+  await expectBalances("1.77", "3.17");
+
+  // The ledger agrees: 11 MOB were deposited and 6 MOB withdrawn, and each payment cost its payer 0.0004 MOB.
+  await kill(bot);
   const snapshots = await Promise.all([botWallet, ann.wallet, bob.wallet].map((wallet) => wallet.sync()));
   expect(snapshots.map((snapshot) => snapshot.amounts().total.value)).toEqual(
-    ["3.9976", "14.9992", "20.9996"].map(mob),
+    ["4.9976", "14.9992", "20.9996"].map(mob),
   );
   await poll(async () => (await bob.read()).received.map(({ from, amount }) => [from, amount.value])).toEqual(
     [
