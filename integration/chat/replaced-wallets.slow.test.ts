@@ -78,6 +78,16 @@ describe("an address that was replaced in another room", () => {
     expect(await reviewRequest(alice)).toMatchObject({ isPaid: false });
   });
 
+  test("is refused for a request in a room without addresses, even if it is sent again", async () => {
+    const [alice, bob] = [await messenger.join("alice"), await messenger.open("bob")];
+    await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+    expect(await reviewRequest(alice)).toMatchObject({ isPaid: false });
+    await alice.chat.read("direct", [await writeAddress("bob")]);
+    const { fields } = messenger.list("request")[0]!;
+    messenger.post("bob", JSON.stringify({ ...fields, time: Date.now() + 1000 }));
+    await expect(reviewRequest(alice)).rejects.toMatchObject(REPLACED);
+  });
+
   test("needs a newer, dated and authentic message from that user", async () => {
     const [alice, bob] = [await messenger.join("alice"), await messenger.join("bob")];
     const signed = await writeAddress("bob");
@@ -191,6 +201,8 @@ describe("after the payer replaces the wallet, a request", () => {
     expect((await reviewRequest(first)).warning).toBeUndefined();
 
     await first.chat.read("direct", [former]);
+    const { fields } = messenger.list("request")[0]!;
+    messenger.post("bob", JSON.stringify({ ...fields, toAddress: String(first.wallet.address) }));
     const alice = await restart(first, "alice", "new wallet");
     expect(describeError((await reviewRequest(alice)).warning)).toContain("may have paid this request");
     expect((await (await alice.read()).review(ORDER)).warning).toBeUndefined();
