@@ -141,6 +141,18 @@ test("a request stays refused after its withdrawal is deleted", async () => {
   expect((await bob.read()).received).toMatchObject([{ amount: { value: 2n * MOB } }]);
 });
 
+test("a request stays open if its code is also sent to another member", async () => {
+  const [alice, bob, carol] = [
+    await messenger.join("alice"),
+    await messenger.join("bob"),
+    await messenger.join("carol"),
+  ];
+  await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+  const { fields } = messenger.list("request")[0]!;
+  messenger.post("bob", JSON.stringify({ ...fields, to: "carol", toAddress: String(carol.wallet.address) }));
+  expect(await alice.listStatuses()).toEqual(["open", "unverified"]);
+});
+
 test("a review warns of an equal payment from another device", async () => {
   const [phone] = [await messenger.join("alice"), await messenger.join("bob"), await messenger.join("carol")];
   await phone.pay("bob", "1 MOB");
