@@ -41,6 +41,12 @@ test.each([
   expect(await read(100, ...order.toReversed())).toEqual(latest);
 });
 
+test("a repeated address or withdrawal keeps its latest time", async () => {
+  expect(await read(100, address("x", 1), address("x", 3), address("y", 2))).toEqual({ code: "x", time: 3 });
+  await read(100, withdrawal("a", 1), withdrawal("a", 4), withdrawal("a", 2), withdrawal("b", 3));
+  expect(await new MemberRecords(records).find(identity, "bob")).toMatchObject({ withdrawn: ["a", "b"] });
+});
+
 test("a fast clock does not outrank a message that is written later", async () => {
   await read(100, address("fast", 900));
   expect(await read(200, address("before", 100), address("ahead", 201))).toMatchObject({ code: "fast" });

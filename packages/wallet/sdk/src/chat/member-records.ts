@@ -128,12 +128,11 @@ function addAddress(record: MemberRecord, read: AddressMessage, now: bigint): Me
   const isWrittenSince = readAt < next.time && next.time <= now;
   if (!isWrittenSince && !isDatedLater)
     return { ...record, formerAddresses: keepLatest(formerAddresses, next, MAX_FORMER_ADDRESSES) };
-  const others = formerAddresses.filter(({ name }) => name !== next.name);
   return {
     ...record,
     address: next,
     readAt: now,
-    formerAddresses: keepLatest(others, current, MAX_FORMER_ADDRESSES),
+    formerAddresses: keepLatest(formerAddresses, current, MAX_FORMER_ADDRESSES),
   };
 }
 
