@@ -23,6 +23,8 @@ test("the history shows an equal payment from another device", async () => {
   const isRepeated = (addressHash: string, value: bigint) =>
     isRepeatedInHistory(account.view.value, addressHash, { value, tokenId: 0n }, Date.now());
   expect(isRepeated(payee, MOB)).toBe(true);
+  const later = Date.now() + 600_000;
+  expect(isRepeatedInHistory(account.view.value, payee, { value: MOB, tokenId: 0n }, later)).toBe(false);
   expect(isRepeated(payee, 2n * MOB)).toBe(false);
   expect(isRepeated("00".repeat(16), MOB)).toBe(false);
 });
