@@ -134,6 +134,13 @@ describe("a payment", () => {
     expect(await Array.fromAsync(engine.reads.transactionLogs({ accountId: account.id }))).toHaveLength(1);
   });
 
+  test("or a sweep accepts a key that the SDK rejects as incomplete", async () => {
+    const paid = await account.pay({ payees, idempotencyKey: "order-undefined" });
+    expect(await ended(engine, paid)).toMatchObject({ status: "succeeded" });
+    const sweep = { to: bob.defaultSubaddress, tokenId: 0n, idempotencyKey: "sweep-undefined" };
+    expect(await ended(engine, await account.sweep(sweep))).toMatchObject({ status: "succeeded" });
+  });
+
   test("from one subaddress does not touch the funds of other subaddresses", async () => {
     await account.requireSpendSubaddress(true);
     await expect(account.pay({ payees })).rejects.toMatchObject({ code: "SpendSubaddressRequired" });

@@ -14,7 +14,6 @@ import type { WalletRecords } from "../../store/wallet-records.ts";
 import type { Journal } from "../journal/journal.ts";
 import { findOutcome, type PaymentSummary } from "../journal/state.ts";
 import { repeatedPayment } from "../model/errors.ts";
-import { isRepeatedPayment } from "../model/key-errors.ts";
 import type { CallerOptions, KeylessCall } from "../model/keyless.ts";
 import { UNKNOWN_TERMS } from "../model/terms.ts";
 import type { Intent } from "../plan/intent.ts";
@@ -126,7 +125,7 @@ export class RepeatGuard {
     } catch (error) {
       // A closed wallet must not use the store. The call's start has already marked the payment.
       if (!this.#parts.tracker.closing.aborted) this.#note(id, "failed");
-      if (candidate === undefined || candidate.signal.aborted || isRepeatedPayment(error)) throw error;
+      if (candidate === undefined || candidate.signal.aborted) throw error;
       // If the store is unreadable, the first error stands, and a retry is checked again.
       const winner = await admission
         ?.then((admitted) => this.#findWinner(candidate, admitted))
@@ -270,9 +269,8 @@ export class RepeatGuard {
   /** Returns the payment of another wallet object that has overtaken a failed call, if there is one. */
   async #findWinner(call: Candidate, { request }: Admission): Promise<KeylessEntry | undefined> {
     const { records, journal } = this.#parts;
+    if (call.isApproved || (await this.#findPayment(call.id)) !== undefined) return undefined;
     const rivals = (await readEntries(records, request)).filter(({ caller }) => caller !== call.caller);
-    if (call.isApproved || rivals.length === 0) return undefined;
-    if ((await this.#findPayment(call.id)) !== undefined) return undefined;
     for (const entry of rivals) {
       const payment = await this.#findPayment(entry.id);
       if (payment !== undefined && (await this.#mayBeUnknown(entry, payment))) return entry;

@@ -1,8 +1,9 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { SdkError } from "../../error.ts";
 import type { CallName } from "./call-table.ts";
 import { checkAction, checkCall, stopAndReject } from "./check-call.ts";
+import { markStopped } from "./errors.ts";
 
 const address = AccountKey.random().defaultSubaddress;
 const to = String(address);
@@ -170,4 +171,25 @@ test("a rejected cancellation reports a stop that has failed, and needs a key", 
     cause,
   });
   await expect(stopAndReject(rejection, 5, fail)).rejects.toBe(rejection);
+});
+
+test.each([
+  ["a key", "order-1"],
+  ["a payment", { id: "order-1", dryRun: true }],
+])("a rejected cancellation of %s only stops the payment", async (_, payment) => {
+  const cancel = vi.fn(async () => {});
+  await expect(stopAndReject(new Error("unknown field"), payment, cancel)).rejects.toMatchObject({
+    code: "InvalidPayment",
+    message: "unknown field; the payment is stopped, but not cancelled",
+    data: { outcome: "unknown" },
+  });
+  expect(cancel).toHaveBeenCalledExactlyOnceWith("order-1", { stopsOnly: true });
+});
+
+test("a rejected cancellation reports a stop after an error only if the error confirms it", async () => {
+  const stop = (error: Error) =>
+    stopAndReject(new Error("unknown field"), "key", () => Promise.reject(error));
+  const data = markStopped({ outcome: "unknown" });
+  await expect(stop(new SdkError("UnknownPayment", "no payment", { data }))).rejects.toThrow("is stopped");
+  await expect(stop(new Error("the worker has crashed"))).rejects.toThrow("could not be stopped");
 });
