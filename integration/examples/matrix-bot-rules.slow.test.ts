@@ -180,12 +180,15 @@ describe("a withdrawal", () => {
   });
 
   test("to an address without a Fog key is refunded once, after the ledger has cancelled it", async () => {
-    const { own, addMember, write, restore, replies } = await createRoom();
+    const { own, addMember, write, restore, replies, setFee } = await createRoom();
     const fog = { reportUrl: "fog://fog.invalid", reportId: "", authoritySpki: new Uint8Array(32) };
     await addMember(ANN, AccountKey.fromMnemonic(generateMnemonic(), 0, fog));
     const command = write(ANN, "!withdraw 2 MOB");
     const perform = await own.book(command);
     await expect(perform()).rejects.toMatchObject({ code: "FogKeyUnavailable" });
+    setFee(MOB + 1n);
+    await expect(own.cancel(command)).rejects.toMatchObject({ code: "FeeTooHigh" });
+    setFee(FEE);
     expect(own.books.readBalance(ANN)).toBe(8n * MOB - PRICE);
 
     await own.cancel(command);
