@@ -14,7 +14,7 @@ const EXPORT_RULES: Rules = [
     "tasks/receive.md",
     /PaymentRequest|RequestedPayment|Receipt|RequestPayment|TestFunds|^(Subaddresses|IndexRange)$/,
   ],
-  ["tasks/offline-signing.md", /Signer|Unsigned|ViewKeys|Unverified/],
+  ["tasks/offline-signing.md", /Signer|Unsigned|ViewKeys|Unverified(?!Message)/],
   ["tasks/handle-errors.md", /Error|Failure|^(read|Payment)Outcome/],
   [
     "tasks/low-level-network.md",
