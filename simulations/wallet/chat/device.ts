@@ -10,15 +10,17 @@ export class Device {
   store: PlainRecords;
   /** The number of blocks for which the device's node holds each payment to another account. */
   holdBlocks = 0;
+  /** Whether the device's app cannot sign, so that its messages count only because the server reports its address. */
+  isUnsigned = false;
   readonly #stage: Stage;
   readonly #name: string;
   readonly #inbox = new Map<string, readonly Message[]>();
   readonly #tabs = new Map<number, Tab>();
 
-  constructor(stage: Stage, account: ChatAccount, name: string) {
+  constructor(stage: Stage, user: string, account: ChatAccount, name: string) {
     this.#stage = stage;
     this.#name = name;
-    this.user = account.user;
+    this.user = user;
     this.account = account;
     this.store = new PlainRecords(name);
   }

@@ -4,9 +4,13 @@ import { parseFields } from "./oracle/read-facts.ts";
 import type { ChatRecord, Message, Origin } from "./oracle/record.ts";
 
 export const GROUP = "group";
+export const DIRECT = "direct";
+/** The id under which one of the users' recovery phrases is restored. It sorts before every other id. */
+export const RESTORED_USER = "ada";
 export const ROOMS: ReadonlyMap<string, readonly string[]> = new Map([
-  [GROUP, CHAT_USERS],
-  ["direct", CHAT_USERS.slice(0, 2)],
+  [GROUP, [...CHAT_USERS, RESTORED_USER]],
+  [DIRECT, CHAT_USERS.slice(0, 2)],
+  ["restored", [RESTORED_USER, ...CHAT_USERS.slice(1, 2)]],
 ]);
 
 export function listRooms(user: string): string[] {
@@ -34,10 +38,19 @@ export class Messenger {
     return this.#posts.filter((post) => post.room === room).map(({ message }) => message);
   }
 
-  /** Accepts a message from a chat. */
-  send({ account, store }: Origin, room: string, text: string): void {
-    this.#record.originals.push({ account, store, room, text, blockCount: this.#world.ledger.blockCount });
-    this.#post(room, account.user, text, "sends");
+  /** Accepts a message from a chat. A request sometimes loses its `toAddress`, as if its author did not know that address. */
+  send(origin: Origin, room: string, written: string, isUnsigned: boolean): void {
+    const { random, ledger } = this.#world;
+    const fields = { ...parseFields(written) };
+    if (fields.kind === "request" && random.once(2)) delete fields.toAddress;
+    if (isUnsigned) {
+      delete fields.proof;
+      this.#record.counts.unsignedMessages++;
+    }
+    const text = JSON.stringify(fields);
+    this.#record.originals.push({ ...origin, room, text, blockCount: ledger.blockCount });
+    const address = isUnsigned ? String(fields.fromAddress) : undefined;
+    this.#post(room, { author: origin.user, text, address }, "sends");
   }
 
   /** Lets a message's author post a changed copy, either as a new message or as a new version of the old one. */
@@ -61,8 +74,7 @@ export class Messenger {
     const id = random.once(2) ? message.id : undefined;
     this.#post(
       room,
-      message.author,
-      random.once(8) ? text.slice(0, -9) : text,
+      { ...message, text: random.once(8) ? text.slice(0, -9) : text },
       `edits ${message.id} into`,
       id,
     );
@@ -74,13 +86,24 @@ export class Messenger {
     const { message } = this.#pickPost();
     const [room, members] = random.pick([...ROOMS]);
     const author = random.pick(members);
-    const original = this.#record.originals.findLast(({ account }) => account.user === author);
+    const original = this.#record.originals.findLast(({ user }) => user === author);
     const { fromAddress, proof } = parseFields(original?.text ?? "") ?? {};
     const text = random.once(2)
       ? message.text
       : JSON.stringify({ ...parseFields(message.text), fromAddress, proof });
     this.#record.counts.forwarded++;
-    this.#post(room, author, text, `forwards ${message.id} as`);
+    this.#post(room, { author, text }, `forwards ${message.id} as`);
+  }
+
+  /** Lets a member list any address as a former one, without a proof. The server reports it without checking it. */
+  copyAddress(): void {
+    const { random } = this.#world;
+    const [room, members] = random.pick([...ROOMS]);
+    const address = parseFields(random.pick(this.#record.originals).text)?.fromAddress;
+    if (typeof address !== "string") throw new Error("a chat wrote a message without an address");
+    const text = JSON.stringify({ mobilecoin: 1, kind: "address", time: 0, fromAddress: address });
+    this.#record.counts.copiedAddresses++;
+    this.#post(room, { author: random.pick(members), text, address }, "copies an address into");
   }
 
   /** Prefers payments and requests, which address messages would otherwise outnumber. */
@@ -90,11 +113,15 @@ export class Messenger {
     return random.pick(others.length === 0 || random.once(4) ? this.#posts : others);
   }
 
-  #post(room: string, author: string, text: string, verb: string, id = `m${this.#posts.length + 1}`): void {
+  #post(room: string, content: Omit<Message, "id">, verb: string, id = `m${this.#posts.length + 1}`): void {
     const world = this.#world;
-    const message = { id, author, text };
+    const { author, text, address } = content;
+    const message = { id, author, text, address };
     this.#posts.push({ room, message });
-    world.log(author, `${verb} ${id} (${parseFields(text)?.kind}) in ${room}`);
+    world.log(
+      author,
+      `${verb} ${id} (${address === undefined ? "" : "unsigned "}${parseFields(text)?.kind}) in ${room}`,
+    );
     for (const recipient of this.recipients.filter(({ user }) => ROOMS.get(room)?.includes(user))) {
       if (!world.faults.isActive) {
         recipient.deliver(room, message);

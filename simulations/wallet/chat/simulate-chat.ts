@@ -5,6 +5,7 @@ import { describePlan, type Plan } from "../plan.ts";
 import { produceBlocks } from "../simulate-wallet.ts";
 import { useDeterministicGlobals, useVirtualTimers } from "../world/deterministic-globals.ts";
 import { World } from "../world/world.ts";
+import { countSituations } from "./count-situations.ts";
 import { type CrashScenario, playCrash } from "./crash-scenarios.ts";
 import { runFinalPhase } from "./final-phase.ts";
 import { Messenger } from "./messenger.ts";
@@ -17,7 +18,7 @@ import { startTwins } from "./twins.ts";
 import { Users } from "./users.ts";
 
 /** The time limit for a run, in virtual time. Exceeding it indicates that a call never returned. */
-const TIME_LIMIT_MS = 400_000;
+const TIME_LIMIT_MS = 600_000;
 
 /**
  * Runs the chat simulation for `seed`. Runs must not overlap in one thread, because each run replaces the global clocks.
@@ -60,6 +61,7 @@ export async function simulateChat(seed: number, scenario?: CrashScenario): Prom
       payments: facts.transfers.length,
       paidRequests: facts.transfers.filter(({ requestId }) => requestId !== undefined).length,
       failedBubbles: new Set(failed.map(({ id }) => id)).size,
+      ...countSituations(facts),
       ...record.counts,
       views: record.views.length,
       comparisons: record.comparisons.length,
@@ -74,7 +76,7 @@ async function play(stage: Stage, scenario: CrashScenario | undefined): Promise<
   if (scenario === undefined) {
     await startTwins(stage, stage.world.random.pick(users.devices).account);
     await users.play();
-    return runFinalPhase(stage, users.devices);
+    return runFinalPhase(stage, users.devices, users.payouts);
   }
   const [payer, , payee] = users.devices;
   if (payer === undefined || payee === undefined) throw new Error("the scenario needs two users");

@@ -1,8 +1,10 @@
 import { type Chat, type Conversation, type OpenWallet, openChat } from "@mobilecoin-ts/client";
 import { CodedError } from "@mobilecoin-ts/runtime";
 import type { Clock } from "@mobilecoin-ts/sdk";
+import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import { markLocal } from "../../../packages/wallet/sdk/src/signing/transaction-signer.ts";
+import { EventHub } from "../../../packages/wallet/sdk/src/wallet/wallet-events.ts";
 import { storeAccessFrom } from "../actors/program.ts";
 import { MortalProcess } from "../mortal-process.ts";
 import { fingerprintOf, openOutput } from "../oracle/read-ledger.ts";
@@ -12,7 +14,8 @@ import type { ChatAccount } from "../world/parties.ts";
 import type { PlainRecords } from "../world/plain-records.ts";
 import type { World } from "../world/world.ts";
 import { listRooms, type Messenger, shuffle } from "./messenger.ts";
-import type { ChatRecord, Confirmation, Message, Origin, View } from "./oracle/record.ts";
+import type { ChatRecord, Confirmation, Message, Origin, Review, View } from "./oracle/record.ts";
+import { serveToPage } from "./worker.ts";
 
 export const DOMAIN = "chat.test";
 
@@ -29,10 +32,9 @@ interface Host {
   readonly account: ChatAccount;
   readonly store: PlainRecords;
   readonly holdBlocks: number;
+  readonly isUnsigned: boolean;
   listMessages(room: string): readonly Message[];
 }
-
-export type Review = Awaited<ReturnType<Conversation["review"]>>;
 
 export function chooseKeys(world: World, { keys, fogKeys }: ChatAccount) {
   return { account: world.plan.hasFog ? fogKeys : keys, signer: markLocal(world.createSigner(keys)) };
@@ -45,9 +47,9 @@ export class Tab {
   readonly process: MortalProcess;
   readonly #stage: Stage;
   readonly #device: Host;
-  readonly #opened: Promise<{ readonly wallet: OpenWallet; readonly chat: Chat }>;
+  #opened: Promise<{ readonly wallet: OpenWallet | PageWallet; readonly chat: Chat }>;
   readonly #death = Promise.withResolvers<undefined>();
-  /** The messages in the latest call of `read`, by room. */
+  /** The messages in the current chat's latest call of `read` for each room. */
   readonly #loaded = new Map<string, readonly Message[]>();
   readonly #confirming = new Set<Confirmation>();
 
@@ -56,7 +58,8 @@ export class Tab {
     this.#stage = stage;
     this.#device = device;
     this.name = name;
-    this.origin = { account: device.account, store: device.store.name };
+    this.origin = { user: device.user, account: device.account, store: device.store.name };
+    record.origins.push(this.origin);
     this.process = new MortalProcess(world.random, 0, () => {
       record.counts.crashes++;
       world.log(name, "crashes");
@@ -103,8 +106,14 @@ export class Tab {
       startedAt: record.tick(),
       syncedBlocks: wallet.blockCount,
     };
+    const read = { store: before.store, messages, startedAt: before.startedAt, date: Date.now(), endedAt: Infinity };
+    record.reads.push(read);
     this.#loaded.set(room, messages);
+    for (const confirmation of this.#confirming)
+      if (confirmation.room === room) confirmation.loaded.push(messages);
+
     const conversation = await chat.read(room, messages);
+    read.endedAt = record.tick();
     const view = { ...before, conversation, ledgerBlocks: world.ledger.blockCount };
     record.views.push(view);
     return view;
@@ -114,22 +123,50 @@ export class Tab {
     await (await this.#opened).wallet.sync();
   }
 
-  async shareAddress(): Promise<void> {
-    const rooms = listRooms(this.#device.user);
-    for (const room of rooms) await this.read(room);
+  /** Sends the wallet's address to the specified rooms, or to all of the user's rooms. */
+  async shareAddress(rooms = listRooms(this.#device.user)): Promise<void> {
+    for (const room of listRooms(this.#device.user)) await this.read(room);
     const text = await (await this.#opened).chat.addressMessage();
     for (const room of rooms) await this.#send(room, text);
   }
 
-  async confirm(room: string, { to, amount: { value }, confirm }: Review): Promise<void> {
+  /** Loads a review, and records its result. */
+  async review(value: bigint, load: () => Promise<Review>): Promise<Review> {
     const { world, record } = this.#stage;
-    const messages = this.#loaded.get(room) ?? [];
+    const call = { ...this.origin, value, startedAt: record.tick(), startBlocks: world.ledger.blockCount };
+    const result = await load().catch(expectCode);
+    record.reviews.push({ ...call, endBlocks: world.ledger.blockCount, result });
+    if (result instanceof CodedError) throw result;
+    return result;
+  }
+
+  /** Confirms a payment, closes the chat during that call, and opens another chat on the same wallet. */
+  async confirmAndClose(room: string, review: Review): Promise<void> {
+    const { world, record } = this.#stage;
+    const confirming = this.confirm(room, review).catch(expectCode);
+    if (world.random.once(2)) await this.pause(world.random.pick([0.05, 2]));
+    this.#opened = this.#opened.then(async ({ wallet, chat }) => {
+      world.log(this.name, "closes its chat");
+      await chat.close();
+      return this.#openChat(wallet);
+    });
+    for (const other of listRooms(this.#device.user)) this.show(other);
+
+    const error = await confirming;
+    if (!error) return;
+    record.closings.push({ ...this.origin, value: review.amount.value, error, process: this.process });
+    throw error;
+  }
+
+  async confirm(room: string, { to, amount: { value, tokenId }, confirm }: Review): Promise<void> {
+    const { world, record } = this.#stage;
     const confirmation = {
       ...this.origin,
       room,
       to,
       value,
-      messages,
+      tokenId,
+      loaded: [this.#loaded.get(room) ?? []],
       startedAt: record.tick(),
       endedAt: Infinity,
     };
@@ -152,16 +189,24 @@ export class Tab {
   async #open() {
     const { world, record } = this.#stage;
     const { process } = this;
-    const { account, store, user } = this.#device;
+    const { account, store } = this.#device;
     const isPaged = world.plan.features.has("paged") && world.random.once(2);
-    world.log(this.name, `opens store ${store.name} of ${account.name}${isPaged ? " (paged)" : ""}`);
+    const isInWorker = world.random.once(4);
+    const traits = `${isPaged ? " (paged)" : ""}${isInWorker ? " in a worker" : ""}`;
+    world.log(this.name, `opens store ${store.name} of ${account.name}${traits}`);
     const clock: Clock = {
       now: () => world.clock.now(),
       sleep: (ms, signal) => process.step(() => world.clock.sleep(ms, signal)),
     };
     const call = remoteCallFrom(world, process);
     const release = ({ prefix }: Tx) => {
-      record.releases.push({ store: store.name, fingerprint: fingerprintOf(prefix), at: record.tick() });
+      const outputs = prefix.outputs.flatMap((txOut) => openOutput(txOut) ?? []);
+      record.releases.push({
+        store: store.name,
+        fingerprint: fingerprintOf(prefix),
+        outputs,
+        at: record.tick(),
+      });
       world.expose(store.name, prefix);
     };
     const direct = connectNodes(world, call, release);
@@ -180,13 +225,23 @@ export class Tab {
       });
     };
     const nodes = { ...direct, propose };
+    const events = new EventHub();
     const wallet = await openSimulatedWallet(world, {
       ...chooseKeys(world, account),
       access: world.fog?.connect(nodes, call, clock) ?? nodes,
       clock,
+      events,
       records: store.open(storeAccessFrom(world, process)),
       paging: isPaged ? { chunkSize: 2 } : undefined,
     });
+    if (!isInWorker) return this.#openChat(wallet);
+    record.counts.workerTabs++;
+    return this.#openChat(await serveToPage(world, process, wallet, events));
+  }
+
+  #openChat(wallet: OpenWallet | PageWallet) {
+    const { user } = this.#device;
+    this.#loaded.clear();
     const chat = openChat(wallet, { domain: DOMAIN, user, send: (room, text) => this.#send(room, text) });
     chat.subscribe((rooms) => {
       for (const room of rooms) this.show(room);
@@ -200,9 +255,15 @@ export class Tab {
     const isLost = () => world.faults.isActive && world.random.once(8);
     await this.pause(0.5);
     if (isLost()) throw new MessengerOutage();
-    await this.process.step(async () => messenger.send(this.origin, room, text));
+    await this.process.step(async () => messenger.send(this.origin, room, text, this.#device.isUnsigned));
     if (isLost()) throw new MessengerOutage();
   }
+}
+
+/** Returns an error that has a code, and throws any other. */
+export function expectCode(error: unknown): CodedError<string> {
+  if (error instanceof CodedError) return error;
+  throw error;
 }
 
 class MessengerOutage extends Error {}

@@ -15,7 +15,7 @@ import {
 } from "./parties.ts";
 
 export const BLOCK_VERSION = blockVersion(4);
-const COIN_VALUE = 1_000_000n;
+export const COIN_VALUE = 1_000_000n;
 /**
  * The random bytes from which a reused transaction private key is derived. If the partner uses this key in an offer,
  * the offer's outputs duplicate existing outputs that were created with the same key.
@@ -53,3 +53,6 @@ export const TOP_UP_COINS = [coin(MAIN, 0n), coin(MAIN, 1n)];
 export const CHAT_COINS = CHAT_ACCOUNTS.flatMap(({ main }) => coins(3, main, 0n));
 /** More outputs than one transaction can spend on this small ledger. */
 export const FRAGMENTED_COINS = coins(18, MAIN, 0n);
+export const CHAT_SECOND_TOKEN_COINS = CHAT_ACCOUNTS.flatMap(({ main }) => coins(1, main, 1n));
+/** Enough outputs for the first chat account to make two payments that each need a merge. */
+export const CHAT_MERGE_COINS = CHAT_ACCOUNTS.slice(0, 1).flatMap(({ main }) => coins(34, main, 0n));

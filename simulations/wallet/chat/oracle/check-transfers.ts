@@ -1,13 +1,19 @@
-import { describeTransfer, type Facts, hasEnded, type Transfer } from "./read-facts.ts";
-import type { Confirmation, Violation } from "./record.ts";
+import {
+  describeTransfer,
+  type Facts,
+  hasEnded,
+  parseFields,
+  type Transfer,
+} from "./read-facts.ts";
+import type { Confirmation, Message, Violation } from "./record.ts";
 
 /** Checks that each payment in the ledger was confirmed, was paid once, and was announced after it had landed. */
 export function* checkTransfers(facts: Facts): Iterable<Violation> {
   const { record, transfers } = facts;
   const announcements = record.originals.flatMap((original) => {
-    const [statement] = facts.listStatements([
-      { id: "", author: original.account.user, text: original.text },
-    ]);
+    const { user: author, text } = original;
+    const address = String(parseFields(text)?.fromAddress);
+    const [statement] = facts.listStatements([{ id: "", author, text, address }]);
     return statement?.kind === "payment" ? { ...original, output: statement.output } : [];
   });
   for (const { store, output, blockCount } of announcements) {
@@ -29,13 +35,18 @@ export function* checkTransfers(facts: Facts): Iterable<Violation> {
     const releases = record.releases.filter((release) => release.fingerprint === fingerprint);
     const confirmations = record.confirmations.filter(
       (confirmation) =>
-        releases.some(({ store, at }) => store === confirmation.store && at > confirmation.startedAt) &&
-        isAllowedBy(facts, transfer, confirmation),
+        confirmation.loaded.some((messages) => isAllowedBy(facts, transfer, confirmation, messages)) &&
+        releases.some(
+          ({ store, at }) =>
+            store === confirmation.store &&
+            at > confirmation.startedAt &&
+            !isKnownAsOutdated(facts, transfer, confirmation, at),
+        ),
     );
     if (confirmations.length === 0)
       yield {
         property: "unconfirmed",
-        message: `${subject} has no confirm that the loaded messages allowed`,
+        message: `${subject} has no confirm that its store's messages allowed`,
       };
 
     const rooms = record.confirmations
@@ -44,31 +55,71 @@ export function* checkTransfers(facts: Facts): Iterable<Violation> {
     const isAnnounced = announcements.some(
       ({ output, account, room }) => output === id && account === payer && rooms.includes(room),
     );
-    if (!isAnnounced && releases.some(({ store }) => !record.lostStores.has(store)))
+    // An app that cannot sign would credit both a request and its payment's message.
+    const isSilent = confirmations.some(({ loaded }) =>
+      facts
+        .listStatements(loaded.flat())
+        .some(
+          ({ kind, isSigned, request }) =>
+            kind === "request" && !isSigned && request?.id === transfer.requestId,
+        ),
+    );
+    if (!isAnnounced && !isSilent && releases.some(({ store }) => !record.lostStores.has(store)))
       yield { property: "unannounced", message: `${subject} has no message, although its store survived` };
   }
 }
 
+/** Returns whether a room's messages allow a confirmed payment. */
 function isAllowedBy(
   facts: Facts,
   transfer: Transfer,
-  { account, to, value, messages }: Confirmation,
+  { user, account, to, value, tokenId }: Confirmation,
+  messages: readonly Message[],
 ): boolean {
   const { payer, payee, requestId } = transfer;
-  if (account !== payer || to !== payee.user || value !== transfer.value) return false;
+  if (account !== payer || value !== transfer.value || tokenId !== transfer.tokenId) return false;
+  if (requestId === undefined) return facts.listLatestAddresses(to, messages).some(({ from }) => from === payee);
   const statements = facts.listStatements(messages);
-  if (requestId !== undefined) {
-    const isRequested = statements.some(
-      ({ kind, from, to: asked, request }) =>
-        kind === "request" &&
+  const copies = statements.filter(
+    ({ kind, author, from, to: asked, request }) =>
+      kind === "request" &&
+      author === to &&
+      from === payee &&
+      asked === user &&
+      request?.id === requestId &&
+      request.value === value,
+  );
+  const current = facts.listLatestAddresses(user, messages);
+  const isShared = current.length === 0 || current.some(({ from }) => from === payer);
+  const isForPayer = copies.every(({ toAccount }) => toAccount === undefined || (toAccount === payer && isShared));
+  return copies.length > 0 && isForPayer && !hasEnded(statements, requestId, to, user);
+}
+
+/** Returns whether the store had read, in any room, that the request was withdrawn or that the address was replaced. */
+function isKnownAsOutdated(
+  facts: Facts,
+  { payee, requestId }: Transfer,
+  { store, to, startedAt }: Confirmation,
+  releasedAt: number,
+): boolean {
+  const seen = facts.listSeen(store, startedAt, "certainly");
+  if (requestId !== undefined && hasEnded(facts.listStatements(seen), requestId, to, undefined)) return true;
+
+  // A message that is dated in the future when it is read can lose to one with an earlier time.
+  const isEarly = (message: Message) => {
+    const first = facts.record.reads.find((read) => read.store === store && read.messages.includes(message));
+    return facts.listStatements([message]).some(({ time }) => first !== undefined && time > first.date);
+  };
+  const [latest] = facts.listLatestAddresses(to, seen.filter((message) => !isEarly(message)));
+  if (latest === undefined) return false;
+  const isCurrent = facts
+    .listStatements(facts.listSeen(store, releasedAt, "possibly"))
+    .some(
+      ({ kind, author, from, time, request }) =>
+        author === to &&
         from === payee &&
-        asked === payer.user &&
-        request?.id === requestId &&
-        request.value === value,
+        time >= latest.time &&
+        (kind === "address" || (kind === "request" && request?.id === requestId)),
     );
-    return isRequested && !hasEnded(statements, requestId, to, payer.user);
-  }
-  const addresses = statements.filter(({ kind, author }) => kind === "address" && author === to);
-  const latest = Math.max(...addresses.map(({ time }) => time));
-  return addresses.some(({ from, time }) => from === payee && time === latest);
+  return !isCurrent;
 }

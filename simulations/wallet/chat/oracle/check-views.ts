@@ -1,50 +1,27 @@
 import type { Bubble } from "@mobilecoin-ts/client";
+import type { ChatAccount } from "../../world/parties.ts";
 import { describeTransfer, type Facts, hasEnded } from "./read-facts.ts";
 import type { View, Violation } from "./record.ts";
 
-/** Checks that `received` has every synced payment from a known account once, and nothing that is not in the ledger. */
-export function* checkBooks(facts: Facts, view: View): Iterable<Violation> {
-  const { by, account, messages, conversation, syncedBlocks, ledgerBlocks } = view;
-  const known = facts.listKnownAccounts(account.user, messages);
-  const expected = facts.transfers.filter(
-    ({ payer, payee, blockIndex }) => payee === account && known.has(payer) && blockIndex < ledgerBlocks,
-  );
-  for (const { id, from, amount, blockIndex, requestId } of conversation.received) {
-    const transfer = expected.find((candidate) => candidate.id === id);
-    const isExact =
-      transfer?.payer.user === from &&
-      transfer.value === amount.value &&
-      transfer.blockIndex === blockIndex &&
-      transfer.requestId === requestId;
-    if (!isExact)
-      yield { property: "wrongBooks", message: `${by} wrongly lists ${amount.value} from ${from}` };
-  }
-  for (const transfer of expected) {
-    const count = conversation.received.filter(({ id }) => id === transfer.id).length;
-    if (count > 1 || (count === 0 && transfer.blockIndex < syncedBlocks))
-      yield { property: "wrongBooks", message: `${by} lists ${describeTransfer(transfer)} ${count} times` };
-  }
-}
-
-/** Checks that exactly the members with a proven address message can be paid. */
+/** Checks that exactly the members with an address message can be paid, unless the latest one is for this account. */
 export function* checkPayees(
   facts: Facts,
-  { by, account, messages, conversation }: View,
+  { by, user, account, messages, conversation: { payees } }: View,
 ): Iterable<Violation> {
-  const authors = facts
-    .listStatements(messages)
-    .filter(({ kind, author }) => kind === "address" && author !== account.user)
-    .map(({ author }) => author);
-  const expected = [...new Set(authors)].sort().join(", ");
-  const actual = conversation.payees.toSorted().join(", ");
-  if (actual !== expected)
-    yield { property: "wrongPayees", message: `${by} can pay [${actual}]; expected [${expected}]` };
+  const authors = facts.listStatements(messages).map(({ author }) => author);
+  for (const member of new Set([...authors, ...payees])) {
+    const latest = member === user ? [] : facts.listLatestAddresses(member, messages);
+    const allowed = latest.length === 0 ? [false] : latest.map(({ from }) => from !== account);
+    const isPayee = payees.includes(member);
+    if (!allowed.includes(isPayee))
+      yield { property: "wrongPayees", message: `${by} ${isPayee ? "can" : "cannot"} pay ${member}` };
+  }
 }
 
 /** Checks the claims that a bubble must not make at any time. */
 export function* checkBubbles(facts: Facts, view: View): Iterable<Violation> {
   const statements = facts.listStatements(view.messages);
-  const paid = new Set<bigint | undefined>();
+  const paid = new Set<string>();
   for (const bubble of view.conversation.bubbles) {
     const { kind, status, author, to, amount, messageId, requestId } = bubble;
     const subject = `${view.by} shows ${author}'s ${kind} of ${amount?.value} (${messageId ?? "unsent"}) as ${status}`;
@@ -63,19 +40,22 @@ export function* checkBubbles(facts: Facts, view: View): Iterable<Violation> {
     if (status !== "paid") continue;
 
     const isInLedger = facts.transfers.some((transfer) => {
-      const { id, payer, payee, value, blockIndex } = transfer;
-      if (value !== amount?.value || blockIndex >= view.ledgerBlocks) return false;
+      const { id, payer, payee, value, tokenId, blockIndex } = transfer;
+      if (value !== amount?.value || tokenId !== amount.tokenId || blockIndex >= view.ledgerBlocks)
+        return false;
       if (kind === "request")
-        return payee.user === author && payer.user === to && transfer.requestId === requestId;
-      return payer.user === author && payee.user === to && (messageId === undefined || isNamed(id));
+        return facts.hasKeys(author, payee) && facts.hasKeys(to, payer) && transfer.requestId === requestId;
+      const isParty =
+        author === view.user ? payer === view.account : to === view.user && payee === view.account;
+      return isParty && facts.hasKeys(author, payer) && (messageId === undefined || isNamed(id));
     });
     if (!isInLedger) yield { property: "falsePaid", message: subject };
     // Each of a user's accounts can pay an order once, but only one of them is this wallet's.
     if (kind !== "payment") continue;
     const count = facts.transfers.filter(({ value }) => value === amount?.value).length;
-    if (paid.has(amount?.value) && count === 1)
-      yield { property: "wrongBubble", message: `${subject} twice` };
-    paid.add(amount?.value);
+    const payment = `${author} ${amount?.value}`;
+    if (paid.has(payment) && count === 1) yield { property: "wrongBubble", message: `${subject} twice` };
+    paid.add(payment);
   }
 }
 
@@ -101,15 +81,19 @@ function landsWithoutRetry({ record, transfers }: Facts, view: View, { messageId
 /** Checks that both parties see each payment and each paid request, after every payment has ended. */
 export function* checkFinalView(
   facts: Facts,
-  { by, account, messages, conversation }: View,
+  { by, user, account, messages, conversation }: View,
 ): Iterable<Violation> {
-  const known = facts.listKnownAccounts(account.user, messages);
-  for (const { kind, isOriginal, author, output, request } of facts.listStatements(messages)) {
+  const claims = facts.listClaims(user, messages);
+  for (const { kind, isOriginal, author, to, output, request } of facts.listStatements(messages)) {
     if (!isOriginal || (kind !== "payment" && kind !== "request")) continue;
+    const payingUser = kind === "payment" ? author : to;
+    const paidUser = kind === "payment" ? to : author;
+    const isKnown = (payer: ChatAccount) =>
+      claims.some((claim) => claim.member === payingUser && claim.account === payer);
     const transfer = facts.transfers.find(
       ({ id, payer, payee, requestId }) =>
         (kind === "payment" ? id === output : requestId === request?.id) &&
-        (payer === account || (payee === account && known.has(payer))),
+        (payingUser === user ? payer === account : paidUser === user && payee === account && isKnown(payer)),
     );
     const isShown = conversation.bubbles.some(
       (bubble) =>
@@ -148,11 +132,13 @@ export function* checkEqualViews([first, ...others]: readonly View[]): Iterable<
   }
 }
 
-function describeView({ conversation: { bubbles, received, payees, isAddressShared } }: View): string[] {
+function describeView({
+  conversation: { bubbles, received, unattributed, payees, isAddressShared },
+}: View): string[] {
   const sent = bubbles
     .filter(({ messageId }) => messageId !== undefined)
     .map((bubble) => ({ ...bubble, actions: Object.keys(bubble.actions) }));
-  return [{ payees, isAddressShared }, ...received, ...sent].map((part) =>
+  return [{ payees, isAddressShared }, ...received, ...unattributed, ...sent].map((part) =>
     JSON.stringify(part, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value)),
   );
 }

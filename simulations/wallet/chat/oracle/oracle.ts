@@ -1,5 +1,7 @@
+import { checkCredits, checkLists } from "./check-books.ts";
+import { checkClosings, checkPayouts, checkReviews } from "./check-calls.ts";
 import { checkTransfers } from "./check-transfers.ts";
-import { checkBooks, checkBubbles, checkEqualViews, checkFinalView, checkPayees } from "./check-views.ts";
+import { checkBubbles, checkEqualViews, checkFinalView, checkPayees } from "./check-views.ts";
 import type { Facts } from "./read-facts.ts";
 import type { ChatRecord, Violation } from "./record.ts";
 
@@ -9,8 +11,12 @@ export function findViolations(facts: Facts): Violation[] {
   const violations = [
     ...record.violations,
     ...checkTransfers(facts),
+    ...checkCredits(facts),
+    ...checkReviews(facts),
+    ...checkPayouts(facts),
+    ...checkClosings(facts),
     ...record.views.flatMap((view) => [
-      ...checkBooks(facts, view),
+      ...checkLists(facts, view),
       ...checkPayees(facts, view),
       ...checkBubbles(facts, view),
     ]),

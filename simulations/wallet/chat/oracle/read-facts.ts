@@ -21,18 +21,20 @@ export interface Transfer {
   readonly payer: ChatAccount;
   readonly payee: ChatAccount;
   readonly value: bigint;
+  readonly tokenId: bigint;
   readonly requestId: bigint | undefined;
   readonly blockIndex: bigint;
   readonly fingerprint: string;
 }
 
-/** A well-formed message whose address belongs to its author. */
+/** A well-formed message whose address its author has proved, or the server has reported. */
 export interface Statement {
   readonly id: string;
   readonly author: string;
   readonly kind: unknown;
   readonly time: number;
   readonly from: ChatAccount;
+  readonly isSigned: boolean;
   readonly to: unknown;
   readonly toAccount: ChatAccount | undefined;
   /** The output in a payment's receipt. */
@@ -41,6 +43,13 @@ export interface Statement {
   readonly request: { readonly id: bigint; readonly value: bigint } | undefined;
   /** Whether a chat of the author wrote exactly this text. */
   readonly isOriginal: boolean;
+}
+
+/** An account that the messages connect with a member. */
+export interface Claim {
+  readonly member: string;
+  readonly account: ChatAccount;
+  readonly isProven: boolean;
 }
 
 const ACCOUNTS_BY_CODE = new Map<unknown, ChatAccount>(
@@ -65,11 +74,28 @@ export function parseFields(text: string): Readonly<Record<string, unknown>> | u
 export class Facts {
   readonly record: ChatRecord;
   readonly transfers: readonly Transfer[];
+  /** The number of transactions that pay no other account, and have more inputs than a cancellation needs. */
+  readonly mergeCount: number;
   readonly #statements = new Map<Message, Statement | undefined>();
 
   constructor(record: ChatRecord, blocks: readonly Block[]) {
     this.record = record;
     this.transfers = readTransfers(blocks);
+    const paying = new Set(this.transfers.map(({ fingerprint }) => fingerprint));
+    this.mergeCount = blocks
+      .flatMap(({ transactions }) => transactions)
+      .filter(
+        ({ prefix }) => prefix.inputs.length > 2 && !paying.has(fingerprintOf(prefix)),
+      ).length;
+  }
+
+  findTransfer(id: string): Transfer | undefined {
+    return this.transfers.find((transfer) => transfer.id === id);
+  }
+
+  /** Returns whether any device of a user has had an account's keys, whatever the messages claim. */
+  hasKeys(user: string | undefined, account: ChatAccount): boolean {
+    return this.record.origins.some((origin) => origin.user === user && origin.account === account);
   }
 
   listStatements(messages: readonly Message[]): Statement[] {
@@ -79,21 +105,45 @@ export class Facts {
     });
   }
 
-  /** Returns the other members' accounts that `user` can know from these messages. */
-  listKnownAccounts(user: string, messages: readonly Message[]): ReadonlySet<ChatAccount> {
-    const statements = this.listStatements(messages);
-    return new Set(
-      statements.flatMap(({ author, from, toAccount }) => (author === user ? (toAccount ?? []) : from)),
+  /** Returns the members' accounts that `user` can know: from their messages, and from the user's messages to them. */
+  listClaims(user: string, messages: readonly Message[]): Claim[] {
+    return this.listStatements(messages).flatMap(({ author, from, isSigned, to, toAccount }) => {
+      const own = { member: author, account: from, isProven: isSigned };
+      const isAddressed = author === user && typeof to === "string" && toAccount !== undefined;
+      return isAddressed ? [own, { member: to, account: toAccount, isProven: false }] : own;
+    });
+  }
+
+  /** Returns a member's latest address messages. There are several if their times are equal. */
+  listLatestAddresses(member: string, messages: readonly Message[]): Statement[] {
+    const addresses = this.listStatements(messages).filter(
+      ({ kind, author }) => kind === "address" && author === member,
     );
+    const latest = Math.max(...addresses.map(({ time }) => time));
+    return addresses.filter(({ time }) => time === latest);
+  }
+
+  /** Returns the messages that a store has read in any room: certainly before a tick, or possibly before it. */
+  listSeen(store: string, tick: number, certainty: "certainly" | "possibly"): Message[] {
+    const reads = this.record.reads.filter(
+      (read) => read.store === store && (certainty === "certainly" ? read.endedAt : read.startedAt) < tick,
+    );
+    return [...new Set(reads.flatMap(({ messages }) => messages))];
   }
 
   /** No simulated user forges a signature, so a proof is valid only if the author's chat wrote it for this address. */
-  #read({ id, author, text }: Message): Statement | undefined {
+  #read({ id, author, text, address: reported }: Message): Statement | undefined {
     const { kind, time, fromAddress, proof, to, toAddress, content } = parseFields(text) ?? {};
     const from = ACCOUNTS_BY_CODE.get(fromAddress);
-    if (from?.user !== author || typeof time !== "number" || to === author) return undefined;
-    const originals = this.record.originals.filter(({ account }) => account === from);
-    if (!originals.some((original) => parseFields(original.text)?.proof === proof)) return undefined;
+    if (from === undefined || typeof time !== "number" || to === author) return undefined;
+    const originals = this.record.originals.filter(
+      ({ user, account }) => user === author && account === from,
+    );
+    const isSigned = proof !== undefined;
+    const isAuthentic = isSigned
+      ? originals.some((original) => parseFields(original.text)?.proof === proof)
+      : reported === fromAddress;
+    if (!isAuthentic || time < 0) return undefined;
 
     const isOriginal = originals.some((original) => original.text === text);
     const toAccount = ACCOUNTS_BY_CODE.get(toAddress);
@@ -103,6 +153,7 @@ export class Facts {
       kind,
       time,
       from,
+      isSigned,
       to,
       toAccount,
       isOriginal,
@@ -134,7 +185,7 @@ function readTransfers(blocks: readonly Block[]): Transfer[] {
         ({ main, change }) => opened?.holder === main || opened?.holder === change,
       );
       if (opened === undefined || payee === undefined) continue;
-      const { holder, sharedSecret, value } = opened;
+      const { holder, sharedSecret, value, tokenId } = opened;
       const spendKey = payee.keys.subaddressSpendPrivateKey(holder === payee.main ? 0n : CHANGE_SUBADDRESS);
       owners.set(bytesToHex(keyImageOf(recoverOnetimePrivateKey(sharedSecret, spendKey))), payee);
 
@@ -151,6 +202,7 @@ function readTransfers(blocks: readonly Block[]): Transfer[] {
         payer,
         payee,
         value,
+        tokenId,
         requestId,
         blockIndex,
         fingerprint: fingerprintOf(tx.prefix),

@@ -30,6 +30,10 @@ export type OwnOptions = Partial<OpenWalletOptions>;
 
 type Method = (...args: readonly never[]) => unknown;
 type Fields = Readonly<Record<string, unknown>>;
+type ExposedWallet = Pick<ServedWallet, "reportPayments"> & {
+  readonly methods: Fields;
+  readonly state: Fields;
+};
 
 /**
  * Serves wallets from this worker to the page that started it.
@@ -90,12 +94,7 @@ export async function serveWallet(
   own: OwnOptions,
   sendState: (state: Fields) => void,
   warmsUp = true,
-): Promise<
-  Pick<ServedWallet, "reportPayments"> & {
-    readonly methods: Fields;
-    readonly state: Fields;
-  }
-> {
+): Promise<ExposedWallet> {
   const store =
     typeof wantedStore === "string"
       ? indexedDbStore(wantedStore)
@@ -111,6 +110,20 @@ export async function serveWallet(
     network: own.network ?? (typeof network === "string" ? await localNetwork({ url: network }) : network),
   };
   const wallet = await openWalletWith(options, events, isDefaultStore);
+  return exposeWallet(wallet, events, sendState, { warmsUp, store });
+}
+
+/**
+ * Returns the methods and the state that a page receives for an open wallet.
+ *
+ * @param options `store` is closed together with the wallet.
+ */
+export function exposeWallet(
+  wallet: OpenWallet,
+  events: EventHub,
+  sendState: (state: Fields) => void,
+  { warmsUp, store }: { readonly warmsUp: boolean; readonly store?: { close(): unknown } | undefined },
+): ExposedWallet {
   let lastSent = wallet.snapshot;
   const notifyChange = () => {
     if (wallet.snapshot === lastSent) return;
