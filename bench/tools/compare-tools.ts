@@ -76,10 +76,10 @@ function measureKit({ directory, env }: Installation, payments: number): Measure
 
 async function measureDevnet({ directory, env }: Installation, runs: number): Promise<Measurements> {
   const cli = join(directory, "bin/mobilecoin.mjs");
-  const timeCommand = (command: string): number => {
-    const times = Array.from({ length: runs + 1 }, () => {
+  const timeCommand = (createCommand: (run: number) => string): number => {
+    const times = Array.from({ length: runs + 1 }, (_, run) => {
       const started = performance.now();
-      execFileSync(process.execPath, [cli, ...command.split(" ")], { env, stdio: "pipe" });
+      execFileSync(process.execPath, [cli, ...createCommand(run).split(" ")], { env, stdio: "pipe" });
       return performance.now() - started;
     });
     return median(times.slice(1));
@@ -111,8 +111,9 @@ async function measureDevnet({ directory, env }: Installation, runs: number): Pr
       ...start,
       "devnet.peak-memory (MB)": readChildrenPeakMemory() / 2 ** 20,
       "devnet.idle (% of a core)": (100 * (readCpuMs() - beforeIdle)) / idleMs,
-      "cli.balance (ms)": timeCommand("account balance fog-0"),
-      "cli.send (ms)": timeCommand("send --from devnet-0 --to fog-0 --amount 1 --yes"),
+      "cli.balance (ms)": timeCommand(() => "account balance fog-0"),
+      // The command rejects an equal payment without a key.
+      "cli.send (ms)": timeCommand((run) => `send --from devnet-0 --to fog-0 --amount ${run + 1} --yes`),
     };
   } finally {
     child.kill();

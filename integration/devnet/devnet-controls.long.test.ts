@@ -122,10 +122,11 @@ test("node processes mine valid blocks, stop mining on request, and revert", asy
 });
 
 test("the guide's test kit example prints what it says", async () => {
-  // The file is inside the repository so that its imports resolve to the workspace.
   const directory = fileURLToPath(new URL("../../.state/devnet-controls", import.meta.url));
   mkdirSync(directory, { recursive: true });
-  writeFileSync(join(directory, "example.ts"), findExample("ts"));
+  // A checkout has only the entry point's source.
+  const source = findExample("ts").replace(/"mobilecoin-ts\/(.+)"/, '"../../entries/$1.ts"');
+  writeFileSync(join(directory, "example.ts"), source);
   const { stdout } = await promisify(execFile)(process.execPath, [join(directory, "example.ts")]);
   expect(stdout.trim().split("\n")).toEqual(
     [...findExample("ts").matchAll(/\/\/ (.+)$/gm)].map((match) => match[1]),

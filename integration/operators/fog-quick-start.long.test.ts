@@ -41,7 +41,8 @@ async function openTerminal(resources: AsyncDisposableStack) {
     /** Repeats the page's payment, and waits for the new balance. */
     pay(balance: string) {
       const { commands } = findStep("mobilecoin send");
-      return shell(commands.slice(commands.indexOf("mobilecoin send")).replace("12\\.5", balance));
+      const repeated = commands.slice(commands.indexOf("mobilecoin send"));
+      return shell(repeated.replace("--yes", `$& --idempotency-key ${balance}`).replace("12\\.5", balance));
     },
   };
 }

@@ -53,7 +53,7 @@ test.skipIf(!hasPostgres())(
     let balance = 12.5;
     const pay = () =>
       operator.run(`export MC_PASSWORD=practice
-      mobilecoin send --network fog/wallets.json --from devnet-0 --to alice --amount 1 --yes
+      mobilecoin send --network fog/wallets.json --from devnet-0 --to alice --amount 1 --yes --idempotency-key ${balance}
       until mobilecoin account balance alice --network fog/wallets.json | grep -F '${++balance} MOB'; do sleep 1; done`);
 
     let DATABASE_URL = await createDatabase("original");
