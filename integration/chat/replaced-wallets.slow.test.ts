@@ -153,6 +153,28 @@ test("a request stays open if its code is also sent to another member", async ()
   expect(await alice.listStatuses()).toEqual(["open", "unverified"]);
 });
 
+test.each(["alice", "bob"])(
+  "a request stays closed after %s returns to a wallet, or its review warns",
+  async (user) => {
+    const [alice, bob] = [await messenger.join("alice"), await messenger.join("bob")];
+    const { chat } = user === "alice" ? alice : bob;
+    await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+    await alice.read();
+    messenger.post(user, await chat.addressMessage());
+    expect((await reviewRequest(alice)).warning).toBeUndefined();
+
+    await messenger.join(user, { seed: "new wallet" });
+    await bob.read();
+    await alice.read();
+    messenger.post(user, await chat.addressMessage());
+    for (const device of [alice, bob]) expect(await device.listStatuses()).toEqual(["replaced"]);
+
+    messenger.messages.splice(-2, 1);
+    const restarted = await restart(alice, "alice");
+    expect((await reviewRequest(restarted)).warning).toMatchObject({ data: { advice: "otherWallet" } });
+  },
+);
+
 test("a review warns of an equal payment from another device", async () => {
   const [phone] = [await messenger.join("alice"), await messenger.join("bob"), await messenger.join("carol")];
   await phone.pay("bob", "1 MOB");
@@ -183,7 +205,42 @@ describe("after the payer replaces the wallet, a request", () => {
     expect(await reviewRequest(alice)).toMatchObject({ warning: undefined });
     await old.read();
     messenger.post("alice", await old.chat.addressMessage());
-    for (const device of [old, bob]) expect(await device.listStatuses()).toEqual(["open", "replaced"]);
+    for (const device of [old, bob]) expect(await device.listStatuses()).toEqual(["replaced", "replaced"]);
+    await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+    expect(await reviewRequest(old)).toMatchObject({ warning: undefined });
+  });
+
+  test.each([
+    ["the requester's clock is fast", { time: 4e12 }],
+    ["it has no rank", { toAddressTime: undefined }],
+  ])("stays closed after the payer returns, even if %s", async (_, edits) => {
+    const { old, bob } = await request();
+    const { fields } = messenger.list("request")[0]!;
+    messenger.messages.pop();
+    messenger.post("bob", JSON.stringify({ ...fields, ...edits }));
+    await messenger.join("alice", { seed: "new wallet" });
+    await old.read();
+    messenger.post("alice", await old.chat.addressMessage());
+    for (const device of [old, bob]) expect(await device.listStatuses()).toEqual(["replaced"]);
+  });
+
+  test("without a rank is open for the new wallet, even if the requester's clock is slow", async () => {
+    const { bob } = await request();
+    const alice = await messenger.join("alice", { seed: "new wallet" });
+    await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+    const { fields } = messenger.list("request")[1]!;
+    messenger.messages.pop();
+    messenger.post("bob", JSON.stringify({ ...fields, time: 1, toAddressTime: undefined }));
+    expect(await alice.listStatuses()).toEqual(["open", "replaced"]);
+  });
+
+  test("is payable if the new address was shared only in another room", async () => {
+    const [, bob] = [await messenger.join("alice"), await messenger.join("bob")];
+    const alice = await messenger.open("alice", { seed: "new wallet" });
+    await bob.chat.read("direct", [await writeAddress("alice")]);
+    await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+    expect(messenger.list("request")[0]!.fields.toAddress).toBeUndefined();
+    for (const device of [alice, bob]) expect(await device.listStatuses()).toEqual(["open"]);
   });
 
   test("that was paid without a message cannot be paid again, even through a copy", async () => {

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { KINDS, Messenger, mob } from "./messenger.ts";
 
 const order = { to: "alice", amount: "2 MOB", idempotencyKey: "order 1" };
@@ -40,6 +40,66 @@ test("a key with other terms is rejected, or yields a request that the first one
   expect(new Set(ids).size).toBe(4);
   const requests = (await shop.listBubbles()).filter(({ kind }) => kind === "request");
   expect(requests.map(({ status }) => status)).toEqual(["paid", "open", "open", "open"]);
+});
+
+describe("after the payer replaces the wallet, a repeated key", () => {
+  const CLOSED = { code: "IdempotencyKeyReused", data: { obstacle: "closedRequest" } };
+
+  async function request(kind: (typeof KINDS)[number] = "direct") {
+    const messenger = new Messenger();
+    const old = await messenger.join("alice");
+    const shop = await messenger.join("shop", { kind });
+    const id = await (await shop.read()).request(order);
+    const review = await (await old.listBubbles())[0]!.actions.review!();
+    const alice = await messenger.join("alice", { seed: "new wallet" });
+    /** Repeats the key on a new store that has not synced, and has only the address messages. */
+    const repeat = async () => {
+      const { chat } = await messenger.open("shop", { kind });
+      return (await chat.read("other", messenger.list("address"))).request(order);
+    };
+    return { messenger, old, alice, shop, id, review, repeat };
+  }
+
+  test.each(KINDS)("sends no copy of a paid request (%s)", async (kind) => {
+    const { messenger, shop, id, review, repeat } = await request(kind);
+    const room = await shop.read();
+    await review.confirm();
+    expect(await room.request(order)).toBe(id);
+    expect(await repeat()).toBe(id);
+    expect(messenger.list("request")).toHaveLength(1);
+  });
+
+  test("is rejected if the request is partly paid", async () => {
+    const { messenger, old, shop, id, repeat } = await request();
+    const { code } = await shop.wallet.paymentRequest({ amount: "1 MOB", id });
+    await (await old.wallet.pay({ to: code }, { idempotencyKey: "part" })).confirmed();
+    await expect(repeat()).rejects.toMatchObject(CLOSED);
+    expect(messenger.list("request")).toHaveLength(1);
+  });
+
+  test("is rejected in every room if the request is unpaid", async () => {
+    const { messenger, shop } = await request();
+    const other = await shop.chat.read("other", messenger.list("address"));
+    await expect(other.request(order)).rejects.toMatchObject(CLOSED);
+    await expect((await shop.read()).request(order)).rejects.toMatchObject(CLOSED);
+    expect(messenger.list("request")).toHaveLength(1);
+  });
+
+  test("has a review that warns, if only the payer has read the first copy", async () => {
+    const { messenger, alice, repeat } = await request();
+    await repeat();
+    const [bubble] = (await alice.chat.read("other", messenger.messages.slice(-2))).bubbles;
+    expect((await bubble!.actions.review!()).warning).toMatchObject({ data: { advice: "otherWallet" } });
+  });
+});
+
+test("a copy names no wallet if the first one did not", async () => {
+  const messenger = new Messenger();
+  const shop = await messenger.join("shop");
+  await (await shop.read()).request(order);
+  await messenger.join("alice");
+  await (await shop.read(messenger.list("address"))).request(order);
+  expect(messenger.list("request").map(({ fields }) => fields.toAddress)).toEqual([undefined, undefined]);
 });
 
 test("a request's id depends on the key, the account and the user", async () => {

@@ -1,6 +1,6 @@
 import type { Bubble } from "@mobilecoin-ts/client";
 import type { ChatAccount } from "../../world/parties.ts";
-import { describeTransfer, type Facts, hasEnded } from "./read-facts.ts";
+import { describeTransfer, type Facts, hasEnded, isReplaced } from "./read-facts.ts";
 import type { View, Violation } from "./record.ts";
 
 /** Checks that exactly the members with an address message can be paid, unless the latest one is for this account. */
@@ -28,8 +28,9 @@ export function* checkBubbles(facts: Facts, view: View): Iterable<Violation> {
     const copies = statements.filter(({ id }) => id === messageId);
     if (messageId !== undefined && copies.length === 0 && status !== "invalid")
       yield { property: "forgeryAccepted", message: subject };
-    if (status === "open" && hasEnded(statements, requestId, author, to))
-      yield { property: "wrongBubble", message: `${subject} after its end` };
+    const isClosed =
+      hasEnded(statements, requestId, author, to) || copies.some((copy) => isReplaced(statements, copy));
+    if (status === "open" && isClosed) yield { property: "wrongBubble", message: `${subject} after its end` };
 
     const isNamed = (id: string) => copies.some(({ output }) => output === id);
     if (

@@ -37,6 +37,9 @@ export interface Statement {
   readonly isSigned: boolean;
   readonly to: unknown;
   readonly toAccount: ChatAccount | undefined;
+  /** The times of the requester's and the payer's address messages that a request relies on. */
+  readonly addressTime: unknown;
+  readonly toAddressTime: unknown;
   /** The output in a payment's receipt. */
   readonly output: string | undefined;
   /** The request that the message is, declines or withdraws. */
@@ -84,9 +87,7 @@ export class Facts {
     const paying = new Set(this.transfers.map(({ fingerprint }) => fingerprint));
     this.mergeCount = blocks
       .flatMap(({ transactions }) => transactions)
-      .filter(
-        ({ prefix }) => prefix.inputs.length > 2 && !paying.has(fingerprintOf(prefix)),
-      ).length;
+      .filter(({ prefix }) => prefix.inputs.length > 2 && !paying.has(fingerprintOf(prefix))).length;
   }
 
   findTransfer(id: string): Transfer | undefined {
@@ -133,7 +134,8 @@ export class Facts {
 
   /** No simulated user forges a signature, so a proof is valid only if the author's chat wrote it for this address. */
   #read({ id, author, text, address: reported }: Message): Statement | undefined {
-    const { kind, time, fromAddress, proof, to, toAddress, content } = parseFields(text) ?? {};
+    const { kind, time, fromAddress, proof, to, toAddress, content, addressTime, toAddressTime } =
+      parseFields(text) ?? {};
     const from = ACCOUNTS_BY_CODE.get(fromAddress);
     if (from === undefined || typeof time !== "number" || to === author) return undefined;
     const originals = this.record.originals.filter(
@@ -156,6 +158,8 @@ export class Facts {
       isSigned,
       to,
       toAccount,
+      addressTime,
+      toAddressTime,
       isOriginal,
       output: undefined,
       request: undefined,
@@ -214,6 +218,21 @@ function readTransfers(blocks: readonly Block[]): Transfer[] {
 
 export function describeTransfer({ payer, payee, value, blockIndex }: Transfer): string {
   return `${value} from ${payer.name} to ${payee.name} in block ${blockIndex}`;
+}
+
+/** Returns whether either side has chosen another wallet since a request was written, even if it has returned since. */
+export function isReplaced(statements: readonly Statement[], request: Statement): boolean {
+  const hasLeft = (user: unknown, account: ChatAccount | undefined, since: unknown) =>
+    account !== undefined &&
+    typeof since === "number" &&
+    statements.some(
+      ({ kind, author, from, time }) =>
+        kind === "address" && author === user && from !== account && time > since,
+    );
+  return (
+    hasLeft(request.author, request.from, request.addressTime) ||
+    hasLeft(request.to, request.toAccount, request.toAddressTime)
+  );
 }
 
 /** Returns whether the payer has declined a request, or its requester has withdrawn it. */

@@ -5,6 +5,8 @@ import {
   createIdempotencyKey,
   findKeyProblem,
   INTERNALS,
+  isUndated,
+  type KeyedRequest,
   MAX_NOTE_LENGTH,
   MAX_USER_LENGTH,
   type MessageFields,
@@ -16,17 +18,20 @@ import { toError } from "../flow/external-store.ts";
 import { getCancellations } from "../flow/payment-cancellation.ts";
 import type { BubbleActions } from "./bubbles.ts";
 import type { ConversationMethods } from "./conversation-state.ts";
-import { findDeviceObstacle, isForAnyWallet } from "./device-rules.ts";
+import { findDeviceObstacle, mayBePaidAlready, type NamedWallets } from "./device-rules.ts";
 import type { MessageClock } from "./message-clock.ts";
 import { type Order, type ReviewContext, reviewOrder } from "./review.ts";
-import { type Facts, findObstacle } from "./rules.ts";
+import { type Facts, findObstacle, judgeRequest, sumPayments } from "./rules.ts";
 
 export interface ActionContext
   extends Omit<ReviewContext, "listAddresses" | "requireOpen" | "requirePayable" | "mayBePaidElsewhere"> {
   readonly send: (conversation: string, text: string) => Promise<unknown>;
   /** Resolves when every earlier call of `read` has been applied. */
   readonly settled: () => Promise<void>;
+  /** Applies the blocks that the wallet has synced. */
+  readonly refresh: () => Promise<void>;
   readonly clock: MessageClock;
+  readonly named: NamedWallets;
 }
 
 const OBSTACLES = {
@@ -43,6 +48,9 @@ const OBSTACLES = {
   partlyPaid: "part of this request has been paid",
   otherWallet: "another wallet of this user has paid this request",
 } as const;
+
+/** The observer of a call, which reads each fact once. */
+const IGNORE_CHANGES = () => {};
 
 function refuse(obstacle: keyof typeof OBSTACLES): SdkError {
   return new SdkError("InvalidPayment", `cannot pay: ${OBSTACLES[obstacle]}`, {
@@ -63,7 +71,7 @@ export function createActions(
   conversation: string,
   facts: Facts,
 ): BubbleActions & ConversationMethods {
-  const { wallet, identity, outbox } = chat;
+  const { wallet, identity, outbox, named } = chat;
   const requireOpen = async (order: Order) => {
     await chat.settled();
     const obstacle = findObstacle(facts, order);
@@ -76,8 +84,11 @@ export function createActions(
     if (obstacle !== undefined) throw refuse(obstacle);
   };
   const mayBePaidElsewhere = async (order: Order) =>
-    isForAnyWallet(facts, order) &&
-    (await wallet[INTERNALS].chats.readMember(identity, identity.user)).hasOtherWallet;
+    mayBePaidAlready(facts, order, {
+      payer: await wallet[INTERNALS].chats.readMember(identity, identity.user),
+      payee: await wallet[INTERNALS].chats.readMember(identity, order.to),
+      named,
+    });
   const listAddresses = (member: string) =>
     facts.messages.listAddresses(member).map(({ party }) => party.code);
   const context = { ...chat, listAddresses, requireOpen, requirePayable, mayBePaidElsewhere };
@@ -99,6 +110,37 @@ export function createActions(
       );
     await chat.settled();
     return facts.messages.findAddress(to);
+  };
+  /**
+   * Returns whether a request with an idempotency key must be sent, and throws if it is still due but cannot be paid. Each of
+   * the payer's wallets has its own key for a request, so a copy for another wallet than the first could be paid again.
+   */
+  const needsCopy = async ({ id, keyHash, amount }: KeyedRequest, payerCode: string | undefined) => {
+    const sent = facts.messages.listKeyedRequests(keyHash);
+    const loaded = sent.find(({ requestId }) => requestId === id);
+    if (loaded !== undefined) {
+      const { reason } = await judgeRequest(facts, loaded, false, IGNORE_CHANGES);
+      if (reason !== "replaced" && reason !== "partlyPaid") return false;
+    } else if (sent.length > 0)
+      throw new SdkError(
+        "IdempotencyKeyReused",
+        "this idempotency key has already requested another amount, or from another user; use a new key for a new request",
+        { data: { obstacle: "otherRequest" } },
+      );
+
+    await wallet.sync();
+    await chat.refresh();
+    const paid = sumPayments(facts.ledger.listPaidFor(id, IGNORE_CHANGES), amount.tokenId);
+    if (paid >= amount.value) return false;
+    const hasPayerMoved = named
+      .list(identity.user, id)
+      .some((code) => code && payerCode && code !== payerCode);
+    if (loaded === undefined && paid === 0n && !hasPayerMoved) return true;
+    throw new SdkError(
+      "IdempotencyKeyReused",
+      `this idempotency key's request has closed, because ${paid > 0n ? "part of it was paid" : "a wallet was replaced"}; use a new key to request the amount that is still due`,
+      { data: { obstacle: "closedRequest" } },
+    );
   };
   const findItem = (key: string) => {
     const item = outbox.find(key);
@@ -128,7 +170,11 @@ export function createActions(
       );
       if (findKeyProblem(to) === undefined) requireCompleteKey(idempotencyKey);
       const note = text ?? "";
-      const toAddress = (await readMember(to, note))?.from.code;
+      const shared = await readMember(to, note);
+      const payer = await wallet[INTERNALS].chats.readMember(identity, to);
+      const purpose = shared && { to, toAddress: shared.from.code, request: undefined };
+      // A replaced wallet would not pay, and the next one's address is not this user's to publish here.
+      let choice = purpose && findDeviceObstacle(facts, purpose, payer) === undefined ? shared : undefined;
       let request = await wallet.paymentRequest({ amount, note });
       let keyHash: string | undefined;
       if (idempotencyKey !== undefined) {
@@ -139,14 +185,9 @@ export function createActions(
           to,
           request.code,
         );
-        const sentIds = facts.messages.listRequestIds(keyed.keyHash);
-        if (sentIds.includes(keyed.id)) return keyed.id;
-        if (sentIds.length > 0)
-          throw new SdkError(
-            "IdempotencyKeyReused",
-            "this idempotency key has already requested another amount, or from another user; use a new key for a new request",
-            { data: { obstacle: "otherRequest" } },
-          );
+        if (!(await needsCopy(keyed, choice?.from.code ?? payer.address?.code))) return keyed.id;
+        // If any wallet could pay the first copy, the review of this one must warn too.
+        if (named.list(identity.user, keyed.id).includes(undefined)) choice = undefined;
         request = await wallet.paymentRequest({ amount, note, id: keyed.id });
         keyHash = keyed.keyHash;
       }
@@ -156,12 +197,15 @@ export function createActions(
       if (expiresAt !== undefined && !(Number.isSafeInteger(expiresAt) && expiresAt > Date.now()))
         throw invalid("expected `expiresAt` to be a future time, as a Date or in Unix milliseconds");
       const { id, code } = request;
+      // The message may be delivered even if `send` rejects.
+      if (keyHash !== undefined) named.add(identity.user, id, choice?.from.code);
       await write({
         kind: "request",
         time: Date.now(),
         addressTime: chat.clock.dateWallet(),
         to,
-        toAddress,
+        toAddress: choice?.from.code,
+        toAddressTime: choice === undefined || isUndated(choice) ? undefined : choice.time,
         content: code,
         expiresAt,
         keyHash,

@@ -1,6 +1,7 @@
 /** Applies what this device has read in any conversation, even if it was deleted since. It can only refuse a payment or warn of one. */
 import { isUndated, type MemberFacts } from "@mobilecoin-ts/sdk/internal/values";
 import type { Facts, Purpose } from "./rules.ts";
+import { name, TopicLists } from "./topics.ts";
 
 /** Returns why a payment that its conversation allows must not be made. `payee` is what the device knows of that member. */
 export function findDeviceObstacle(
@@ -20,8 +21,37 @@ export function findDeviceObstacle(
   return isReplaced ? "replacedElsewhere" : undefined;
 }
 
-/** Returns whether a payment is for a request that names no wallet, so that each of the user's wallets can pay it once. */
-export function isForAnyWallet({ messages }: Facts, { to, request }: Purpose): boolean {
+/**
+ * Returns whether a change of wallets may have let the user pay a request already: from another wallet, or through a request
+ * that replaced it while an address message that is no longer loaded had closed it.
+ */
+export function mayBePaidAlready(
+  { user, messages }: Facts,
+  { to, request }: Purpose,
+  known: { readonly payer: MemberFacts; readonly payee: MemberFacts; readonly named: NamedWallets },
+): boolean {
   if (request === undefined) return false;
-  return messages.listRequests(to, request.name).some(({ toAddress }) => toAddress === undefined);
+  const { payer, payee, named } = known;
+  const chosenAt = messages.findAddress(user)?.time ?? 0;
+  return messages.listRequests(to, request.name).some((copy) => {
+    const { toAddress, toAddressTime, addressTime, requestId, time } = copy;
+    if (payee.formerAddressTime !== undefined && payee.formerAddressTime > addressTime) return true;
+    if (!payer.hasOtherWallet) return false;
+    if (toAddress === undefined || chosenAt > (toAddressTime ?? time)) return true;
+    return named.list(to, requestId).some((code) => code !== toAddress.code);
+  });
+}
+
+/** The payer's wallets that the copies of each request with an idempotency key have named, in any conversation of one chat. */
+export class NamedWallets {
+  readonly #codes = new TopicLists<string | undefined>();
+
+  /** @param code The copy's `toAddress`, if it has one. */
+  add(requester: string, requestId: bigint, code: string | undefined): void {
+    this.#codes.add(name(requester, requestId), code);
+  }
+
+  list(requester: string, requestId: bigint): readonly (string | undefined)[] {
+    return this.#codes.list(name(requester, requestId));
+  }
 }

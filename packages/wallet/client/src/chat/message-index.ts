@@ -177,10 +177,14 @@ export class MessageIndex {
 
   /** Returns a member's latest address message, which decides where to pay. */
   findAddress(member: string, observer?: Observer): AddressMessage | undefined {
+    return this.listAddressMessages(member, observer).at(-1);
+  }
+
+  /** Returns a member's address messages, oldest first. */
+  listAddressMessages(member: string, observer?: Observer): readonly AddressMessage[] {
     return this.#list(name("address", member), observer)
       .filter((message) => message.kind === "address")
-      .sort((a, b) => compare(a.time, b.time) || compare(a.from.code, b.from.code))
-      .at(-1);
+      .sort((a, b) => compare(a.time, b.time) || compare(a.from.code, b.from.code));
   }
 
   /** Returns the copies of a member's request. */
@@ -190,10 +194,10 @@ export class MessageIndex {
     );
   }
 
-  /** Returns the ids of the requests that the user has sent with an idempotency key. */
-  listRequestIds(keyHash: string): readonly bigint[] {
-    return this.#list(name("key", this.#user, keyHash), undefined).flatMap((message) =>
-      message.kind === "request" ? [message.requestId] : [],
+  /** Returns the requests that the user has sent with an idempotency key. */
+  listKeyedRequests(keyHash: string): readonly RequestMessage[] {
+    return this.#list(name("key", this.#user, keyHash), undefined).filter(
+      (message) => message.kind === "request",
     );
   }
 

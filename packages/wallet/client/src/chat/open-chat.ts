@@ -21,6 +21,7 @@ import { getCancellations } from "../flow/payment-cancellation.ts";
 import { type ActionContext, createActions } from "./actions.ts";
 import { Contacts } from "./contacts.ts";
 import { ConversationState } from "./conversation-state.ts";
+import { NamedWallets } from "./device-rules.ts";
 import { LedgerView } from "./ledger-view.ts";
 import { MessageClock } from "./message-clock.ts";
 import { MessageList } from "./message-list.ts";
@@ -117,7 +118,9 @@ class OpenChat implements Chat {
       outbox: new Outbox({ wallet, identity, send, onChange }),
       closing: this.#closing.signal,
       settled: () => this.#queue.run(async () => {}),
+      refresh: () => this.#queue.run(() => this.#refresh()),
       clock: new MessageClock(),
+      named: new NamedWallets(),
     };
     this.#ledger = new LedgerView(wallet);
     this.#contacts = new Contacts(identity.user);
@@ -137,7 +140,7 @@ class OpenChat implements Chat {
     const list = this.#lists.get(id) ?? new MessageList();
     const changes = list.replace(messages);
     this.#lists.set(id, list);
-    const { wallet, identity, outbox, closing, clock } = this.#context;
+    const { wallet, identity, outbox, closing, clock, named } = this.#context;
     return this.#queue.run(async () => {
       // The list reports a change only once, so store it before anything can fail.
       const unapplied = this.#unapplied.get(id) ?? new Map<ChatMessage, "add" | "remove">();
@@ -150,7 +153,11 @@ class OpenChat implements Chat {
       const state = this.#conversations.get(id) ?? this.#addConversation(id);
       await state.facts.messages.apply(unapplied, async (batch) => {
         const results = await wallet[INTERNALS].chats.readMessages(identity, batch);
-        for (const message of results) if (message.author === identity.user) clock.observe(message);
+        for (const message of results) {
+          if (message.author === identity.user) clock.observe(message);
+          if (message.kind === "request" && message.keyHash !== undefined)
+            named.add(message.author, message.requestId, message.toAddress?.code);
+        }
         return results;
       });
       this.#unapplied.delete(id);

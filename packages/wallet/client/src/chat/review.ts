@@ -49,7 +49,7 @@ const MAY_REPEAT = new SdkError(
 
 const OTHER_WALLET = new SdkError(
   "InvalidPayment",
-  "another wallet of this user may have paid this request; ask the requester, or check that wallet's history, before you confirm",
+  "another wallet of this user may have paid this request, or a request that replaced it may have been paid; ask the requester, or check that wallet's history, before you confirm",
   { data: { reason: "replaced", advice: "otherWallet" } },
 );
 

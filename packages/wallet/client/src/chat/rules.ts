@@ -1,5 +1,12 @@
 /** Decides what a message shows. Each result depends only on the set of messages, the synced ledger and this store's drafts. */
-import type { Draft, LedgerEntry, PaymentMessage, RequestMessage } from "@mobilecoin-ts/sdk/internal/values";
+import type {
+  AddressMessage,
+  Draft,
+  LedgerEntry,
+  Party,
+  PaymentMessage,
+  RequestMessage,
+} from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import type { LedgerView } from "./ledger-view.ts";
 import type { MessageIndex } from "./message-index.ts";
@@ -20,6 +27,11 @@ export type Purpose = Pick<Draft, "to" | "toAddress" | "request">;
 
 function isEqual(a: Amount, b: Amount | undefined): boolean {
   return a.value === b?.value && a.tokenId === b.tokenId;
+}
+
+/** Returns the total value of the payments in one token. */
+export function sumPayments(payments: readonly LedgerEntry[], tokenId: Amount["tokenId"]): bigint {
+  return payments.reduce((sum, { amount }) => (amount.tokenId === tokenId ? sum + amount.value : sum), 0n);
 }
 
 /** The ledger's facts replace the message's claims. */
@@ -69,9 +81,7 @@ export async function judgeRequest(
   const payments = isRequester
     ? await listRequestPayments(facts, message, observer)
     : ledger.listSent(from, "request", requestId, observer);
-  const paid = payments
-    .filter((payment) => payment.amount.tokenId === amount.tokenId)
-    .reduce((sum, payment) => sum + payment.amount.value, 0n);
+  const paid = sumPayments(payments, amount.tokenId);
   if (paid >= amount.value) return { status: "paid" };
   if (!ledger.hasBlocks(1n, observer)) return { status: "pending" };
 
@@ -122,18 +132,30 @@ function findRequestEnd(
   const copies = messages.listRequests(requester, request, observer);
   if (copies.some(({ expiresAt }) => expiresAt !== undefined && ledger.hasPassed(expiresAt, observer)))
     return "expired";
-  const current = messages.findAddress(requester, observer);
+  const requesterChoices = messages.listAddressMessages(requester, observer);
+  const current = requesterChoices.at(-1);
   const isReplaced = copies.some(
-    ({ from, addressTime }) => current && current.from.code !== from.code && current.time >= addressTime,
+    ({ from, addressTime }) =>
+      (current && current.from.code !== from.code && current.time >= addressTime) ||
+      hasLeft(requesterChoices, from, addressTime),
   );
   if (isReplaced) return "replaced";
 
   // The payer's next wallet cannot see whether the named one has paid, so only a new request is safe.
-  const payerCode = messages.findAddress(payer, observer)?.from.code;
-  const hasPayerMoved = copies.some(
-    ({ to, toAddress }) => to === payer && payerCode && toAddress && toAddress.code !== payerCode,
-  );
+  const payerChoices = messages.listAddressMessages(payer, observer);
+  const hasPayerMoved = copies.some(({ to, toAddress, toAddressTime, time }) => {
+    if (to !== payer || toAddress === undefined || payerChoices.length === 0) return false;
+    if (payerChoices.at(-1)?.from.code !== toAddress.code) return true;
+    // Without a rank, the requester's clock decides, but it cannot date the request before the wallet that it names.
+    const firstChoice = payerChoices.find(({ from }) => from.code === toAddress.code);
+    return hasLeft(payerChoices, toAddress, toAddressTime ?? Math.max(time, firstChoice?.time ?? 0));
+  });
   return hasPayerMoved ? "payerReplaced" : undefined;
+}
+
+/** Returns whether a user has chosen another wallet after a time. A return does not undo that, because a new request may have been paid. */
+function hasLeft(choices: readonly AddressMessage[], wallet: Party, since: number): boolean {
+  return choices.some(({ from, time }) => from.code !== wallet.code && time > since);
 }
 
 /**

@@ -171,7 +171,8 @@ export interface Conversation {
     /**
      * A key that makes the call safe to repeat, such as `order ${id}`. With the same user and amount, it always yields the
      * same request, even without the store. With another user or amount, the call rejects with `IdempotencyKeyReused` if
-     * the conversation has the first request, and otherwise sends a request with another id.
+     * the conversation has the first request, and otherwise sends a request with another id. It also rejects with that code
+     * if the request is partly paid, or was closed by a change of wallets.
      */
     readonly idempotencyKey?: string | undefined;
   }) => Promise<bigint>;

@@ -22,5 +22,5 @@ export function deriveKeyedRequest(
   };
   // An id of 0 means that a request has no id.
   const id = readU64le(derive(8, to, String(value), String(tokenId))) || 1n;
-  return { id, keyHash: bytesToHex(derive(16)) };
+  return { id, keyHash: bytesToHex(derive(16)), amount: { value, tokenId } };
 }

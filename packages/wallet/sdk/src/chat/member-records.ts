@@ -69,9 +69,12 @@ export class MemberRecords {
     await this.#save();
     const id = nameMember(identity, member);
     const changes = this.#unsaved.get(id) ?? [];
-    const { address, withdrawals, hasOtherWallet } = apply(await this.#records.get(MEMBER, id), changes);
+    const record = apply(await this.#records.get(MEMBER, id), changes);
+    const { address, formerAddresses, withdrawals, hasOtherWallet } = record;
+    const former = formerAddresses.find(({ name }) => name !== address?.name);
     return {
       address: address && { code: address.name, time: Number(address.time) },
+      formerAddressTime: former && Number(former.time),
       withdrawn: withdrawals.map(({ name }) => name),
       hasOtherWallet,
     };

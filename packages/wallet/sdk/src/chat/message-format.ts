@@ -182,10 +182,13 @@ export class MessageFormat {
     if (expiresAt !== undefined && !isTime(expiresAt)) return undefined;
     const addressTime = fields.addressTime ?? envelope.time;
     if (!isTime(addressTime)) return undefined;
+    const toAddressTime = fields.toAddressTime ?? undefined;
+    if (toAddressTime !== undefined && !isTime(toAddressTime)) return undefined;
     return {
       ...envelope,
       kind: "request",
       toAddress: this.decodeAddress(fields.toAddress)?.party,
+      toAddressTime,
       code: encodePrintable({ kind: "paymentRequest", request }),
       name: nameRequest(request),
       requestId: request.paymentId,

@@ -74,6 +74,8 @@ export interface RequestMessage extends Authenticated, RequestTerms {
   readonly kind: "request";
   readonly to: string;
   readonly toAddress: Party | undefined;
+  /** The time of the payer's address message that `toAddress` comes from, if the author has recorded it. */
+  readonly toAddressTime: number | undefined;
   readonly requestId: bigint;
   readonly amount: Amount;
   readonly note: string;
@@ -91,6 +93,8 @@ export interface KeyedRequest {
   readonly id: bigint;
   /** A hash of the key without the terms, in hex. */
   readonly keyHash: string;
+  /** The amount that the id covers. */
+  readonly amount: Amount;
 }
 
 export interface EndMessage extends Authenticated, Pick<RequestTerms, "name"> {
@@ -113,6 +117,7 @@ export type MessageFields = { readonly time: number } & (
       readonly kind: "request";
       readonly to: string;
       readonly toAddress: string | undefined;
+      readonly toAddressTime?: number | undefined;
       readonly content: string;
       readonly expiresAt: number | undefined;
       readonly addressTime?: number;
@@ -125,6 +130,8 @@ export type MessageFields = { readonly time: number } & (
 export interface MemberFacts {
   /** The address and the time of the user's latest dated address message. */
   readonly address: { readonly code: string; readonly time: number } | undefined;
+  /** The latest time of the user's address messages for other addresses than `address`. */
+  readonly formerAddressTime: number | undefined;
   /** The names of the requests that the user has withdrawn. */
   readonly withdrawn: readonly string[];
   /** Whether this is the chat's own user, who has written from another account. */

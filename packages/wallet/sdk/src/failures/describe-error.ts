@@ -147,6 +147,8 @@ const BY_OBSTACLE: Readonly<Record<string, string>> = {
   declined: "This request was declined.",
   expired: "This request has expired.",
   partlyPaid: "This request already has a payment.",
+  closedRequest:
+    "The request for this order has closed. Send a new request for the amount that is still due.",
   otherRequest: "A different request has already been sent for this order.",
   notApproved: "This payment was not approved.",
   otherWallet: "Another of your wallets has paid this request.",
@@ -231,7 +233,7 @@ function describeReplacement({ data }: SdkError): string | undefined {
   if (data.advice === "review")
     return "A later payment has the same recipient and amount. Send this one only if you want to pay both.";
   if (data.advice === "otherWallet")
-    return "Another of your wallets may have paid this request. Ask the requester before you confirm.";
+    return "Another of your wallets may have paid this request, or it may have been replaced. Ask the requester before you confirm.";
   if (data.advice === "mayRepeat")
     return "Another payment to this recipient is recent or unfinished. Check your history before you confirm this one.";
   return data.advice === "checkHistory"
