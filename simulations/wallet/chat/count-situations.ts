@@ -30,7 +30,10 @@ export function countSituations(facts: Facts): Record<string, number> {
       record.reviews,
       ({ result }) => !(result instanceof CodedError) && result.isPaid,
     ),
-    crossRoomRefusals: count(record.reviews, ({ result }) => result instanceof SdkError && result.data?.obstacle === "replacedElsewhere"),
+    crossRoomRefusals: count(
+      record.reviews,
+      ({ result }) => result instanceof SdkError && result.data?.obstacle === "replacedElsewhere",
+    ),
     closedDuringConfirm: record.closings.length,
   };
 }

@@ -14,10 +14,13 @@ function attribute(facts: Facts, { user, account, messages }: View, transfer: Tr
     if (members.length === 1) return describeAttribution("received", members);
     const announcers = members.filter((member) =>
       statements.some(
-        ({ author, from, to, output }) => author === member && from === transfer.payer && to === user && output === transfer.id,
+        ({ author, from, to, output }) =>
+          author === member && from === transfer.payer && to === user && output === transfer.id,
       ),
     );
-    return announcers.length === 1 ? describeAttribution("received", announcers) : describeAttribution("disputed", members);
+    return announcers.length === 1
+      ? describeAttribution("received", announcers)
+      : describeAttribution("disputed", members);
   }
 
   const asked = statements

@@ -1,10 +1,4 @@
-import {
-  describeTransfer,
-  type Facts,
-  hasEnded,
-  parseFields,
-  type Transfer,
-} from "./read-facts.ts";
+import { describeTransfer, type Facts, hasEnded, parseFields, type Transfer } from "./read-facts.ts";
 import type { Confirmation, Message, Violation } from "./record.ts";
 
 /** Checks that each payment in the ledger was confirmed, was paid once, and was announced after it had landed. */
@@ -78,7 +72,8 @@ function isAllowedBy(
 ): boolean {
   const { payer, payee, requestId } = transfer;
   if (account !== payer || value !== transfer.value || tokenId !== transfer.tokenId) return false;
-  if (requestId === undefined) return facts.listLatestAddresses(to, messages).some(({ from }) => from === payee);
+  if (requestId === undefined)
+    return facts.listLatestAddresses(to, messages).some(({ from }) => from === payee);
   const statements = facts.listStatements(messages);
   const copies = statements.filter(
     ({ kind, author, from, to: asked, request }) =>
@@ -91,7 +86,9 @@ function isAllowedBy(
   );
   const current = facts.listLatestAddresses(user, messages);
   const isShared = current.length === 0 || current.some(({ from }) => from === payer);
-  const isForPayer = copies.every(({ toAccount }) => toAccount === undefined || (toAccount === payer && isShared));
+  const isForPayer = copies.every(
+    ({ toAccount }) => toAccount === undefined || (toAccount === payer && isShared),
+  );
   return copies.length > 0 && isForPayer && !hasEnded(statements, requestId, to, user);
 }
 
@@ -110,7 +107,10 @@ function isKnownAsOutdated(
     const first = facts.record.reads.find((read) => read.store === store && read.messages.includes(message));
     return facts.listStatements([message]).some(({ time }) => first !== undefined && time > first.date);
   };
-  const [latest] = facts.listLatestAddresses(to, seen.filter((message) => !isEarly(message)));
+  const [latest] = facts.listLatestAddresses(
+    to,
+    seen.filter((message) => !isEarly(message)),
+  );
   if (latest === undefined) return false;
   const isCurrent = facts
     .listStatements(facts.listSeen(store, releasedAt, "possibly"))

@@ -127,7 +127,10 @@ export class ChatRecord {
   readonly reviews: ReviewCall[] = [];
   readonly closings: Closing[] = [];
   /** The last attempt of each payout, after every payment had ended, with the error that stopped it. */
-  readonly lastRetries: (Origin & { readonly value: bigint; readonly error: CodedError<string> | undefined })[] = [];
+  readonly lastRetries: (Origin & {
+    readonly value: bigint;
+    readonly error: CodedError<string> | undefined;
+  })[] = [];
   /** The store of each tab that was opened. It shows which users have which keys. */
   readonly origins: Origin[] = [];
   readonly reads: Read[] = [];
