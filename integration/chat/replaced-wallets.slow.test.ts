@@ -226,6 +226,7 @@ describe("after the payer replaces the wallet, a request", () => {
 
   test("without a rank is open for the new wallet, even if the requester's clock is slow", async () => {
     const { bob } = await request();
+    await messenger.join("alice", { seed: "second wallet" });
     const alice = await messenger.join("alice", { seed: "new wallet" });
     await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
     const { fields } = messenger.list("request")[1]!;
@@ -241,6 +242,8 @@ describe("after the payer replaces the wallet, a request", () => {
     await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
     expect(messenger.list("request")[0]!.fields.toAddress).toBeUndefined();
     for (const device of [alice, bob]) expect(await device.listStatuses()).toEqual(["open"]);
+    messenger.ledger.fund(alice.wallet.address, [10n * MOB]);
+    expect((await reviewRequest(alice)).warning).toMatchObject({ data: { advice: "otherWallet" } });
   });
 
   test("that was paid without a message cannot be paid again, even through a copy", async () => {

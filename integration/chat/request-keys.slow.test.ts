@@ -93,6 +93,19 @@ describe("after the payer replaces the wallet, a repeated key", () => {
   });
 });
 
+test("a key that was first used after both users' new wallets is repeated and reviewed as usual", async () => {
+  const messenger = new Messenger();
+  await messenger.join("alice");
+  await messenger.join("shop");
+  const alice = await messenger.join("alice", { seed: "new wallet" });
+  const shop = await messenger.join("shop", { seed: "new shop" });
+  const id = await (await shop.read()).request(order);
+  for (const messages of [messenger.list("address"), []])
+    expect(await (await shop.read(messages)).request(order)).toBe(id);
+  const [bubble] = await alice.listBubbles(messenger.messages.slice(0, -1));
+  expect((await bubble!.actions.review!()).warning).toBeUndefined();
+});
+
 test("a copy names no wallet if the first one did not", async () => {
   const messenger = new Messenger();
   const shop = await messenger.join("shop");
