@@ -1,8 +1,8 @@
 import { describeError, readOutcome } from "@mobilecoin-ts/client";
 import { memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
-import { beforeEach, expect, test, vi } from "vitest";
-import { type Device, KINDS, Messenger, MOB, mob, poll } from "./messenger.ts";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { type Device, DOMAIN, KINDS, Messenger, MOB, mob, poll } from "./messenger.ts";
 
 const KEY = "withdrawal 1";
 const REUSED = { code: "IdempotencyKeyReused" };
@@ -151,6 +151,63 @@ test("the store remembers a paid key's member if no message names the former add
   forgetMessages();
   expect(await review(alice)).toMatchObject({ isPaid: true });
   await expect(review(await messenger.open("alice"))).rejects.toMatchObject(REUSED);
+});
+
+test("a new store finds the paid address in any room that it has read", async () => {
+  await alice.pay("bob", "2 MOB", KEY);
+  await replaceWallet();
+  const earlier = forgetMessages();
+  // Only Alice's payment message names the address, so no record has it.
+  const loaded = await messenger.open("alice");
+  await loaded.chat.read("other", earlier.slice(2));
+  expect(await review(loaded)).toMatchObject({ isPaid: true });
+
+  const first = await messenger.open("alice");
+  await first.chat.read("other", earlier);
+  await first.close();
+  expect(await review(await messenger.open("alice", { store: first.store }))).toMatchObject({ isPaid: true });
+});
+
+test.each(KINDS)(
+  "a retry's outcome is unknown while a killed call to the former address has its lease (%s)",
+  async (kind) => {
+    let killed: Store | undefined;
+    vi.spyOn(alice.wallet[INTERNALS].chats, "saveDraft").mockImplementation(async () => {
+      killed ??= await copyStore(alice.store);
+      throw new Error("killed");
+    });
+    await expect(alice.pay("bob", "2 MOB", KEY)).rejects.toThrow("killed");
+    const restarted = await messenger.open("alice", { kind, store: killed! });
+    expect(await review(restarted)).toMatchObject({ isPaid: false });
+    const second = await replaceWallet();
+    forgetMessages();
+    await expect(review(restarted)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+
+    const now = Date.now;
+    const clock = vi.spyOn(Date, "now").mockImplementation(() => now() + 61_000);
+    onTestFinished(() => clock.mockRestore());
+    await (await review(restarted)).confirm();
+    expect(await listGains(bob, second)).toEqual([0n, 2n]);
+  },
+);
+
+test("a confirmation's outcome is unknown if another tab has since started a call to the former address", async () => {
+  const stale = await review(alice);
+  await replaceWallet();
+  const tab = await messenger.open("alice", { store: alice.store });
+  const retry = await review(tab);
+  const { promise, reject } = Promise.withResolvers<boolean>();
+  const save = vi.spyOn(alice.wallet[INTERNALS].chats, "saveDraft").mockReturnValue(promise);
+  // The first tab has not learned of the new address.
+  const facts = await alice.wallet[INTERNALS].chats.readMember({ domain: DOMAIN, user: "alice" }, "nobody");
+  vi.spyOn(alice.wallet[INTERNALS].chats, "readMember").mockResolvedValue(facts);
+  const running = stale.confirm();
+  await poll(() => save.mock.calls.length).toBeGreaterThan(0);
+  await expect(retry.confirm()).rejects.toMatchObject({ code: "OutcomeUnknown" });
+  const other = await (await tab.read()).review({ to: "bob", amount: "3 MOB", idempotencyKey: KEY });
+  await expect(other.confirm()).rejects.toMatchObject(REUSED);
+  reject(new Error("disk full"));
+  await expect(running).rejects.toThrow("disk full");
 });
 
 test.each(["failed", "paid"])("a %s key rejects another member, amount or token", async (state) => {

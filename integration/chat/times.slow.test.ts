@@ -1,5 +1,6 @@
+import { describeError } from "@mobilecoin-ts/client";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { type Device, Messenger } from "./messenger.ts";
+import { type Device, Messenger, MOB } from "./messenger.ts";
 
 const YEAR_MS = 365 * 86_400_000;
 
@@ -108,4 +109,98 @@ test("only the winner of two undated profiles has an open request", async () => 
   messenger.messages.push(...devices.map(createProfile));
   for (const device of devices) await request(device);
   expect((await alice.listStatuses()).toSorted()).toEqual(["open", "replaced"]);
+});
+
+const ORDER = { to: "bob", amount: "1 MOB" };
+const REPLACED = { data: { obstacle: "replacedElsewhere" } };
+
+/** Returns a room that has only the address of one of Bob's wallets, which has read no message. */
+async function share(messenger: Messenger, seed: string, offsetMs: number) {
+  const { chat } = await messenger.open("bob", { seed });
+  const text = await withClock(offsetMs, () => chat.addressMessage());
+  return [{ id: text, author: "bob", text }];
+}
+
+async function review({ chat }: Device, room: string, messages: Messenger["messages"]) {
+  return (await chat.read(room, messages)).review(ORDER);
+}
+
+/** Shares the new wallet's address in the lost wallet's room, and checks that both rooms then pay it. */
+async function expectRemedy(
+  messenger: Messenger,
+  alice: Device,
+  lost: Messenger["messages"],
+  current: Messenger["messages"],
+) {
+  const bob = await messenger.open("bob", { seed: "current" });
+  await bob.read(lost);
+  const text = await withClock(-YEAR_MS, () => bob.chat.addressMessage());
+  const shared = await review(alice, "lost", [...lost, { id: text, author: "bob", text }]);
+  expect([shared.warning, (await review(alice, "current", current)).warning]).toEqual([undefined, undefined]);
+  await shared.confirm();
+  expect((await bob.wallet.sync()).balance().total).toBe(MOB);
+}
+
+test("the payer's wrong clock does not make a lost wallet the latest", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const lost = await share(messenger, "lost", -YEAR_MS / 2);
+  const current = await share(messenger, "current", -YEAR_MS / 4);
+  await withClock(-YEAR_MS, () => alice.chat.read("current", current));
+  await expect(review(alice, "lost", lost)).rejects.toMatchObject(REPLACED);
+  expect(await review(alice, "current", current)).toMatchObject({ isPaid: false });
+});
+
+test.each(["lost", "current"] as const)(
+  "a lost wallet with a fast clock is not paid if the %s room is read first",
+  async (first) => {
+    const messenger = new Messenger();
+    const alice = await messenger.join("alice");
+    const rooms = {
+      lost: await share(messenger, "lost", YEAR_MS),
+      current: await share(messenger, "current", 0),
+    };
+    await alice.chat.read("without bob", []);
+    expect(await review(alice, first, rooms[first])).toMatchObject({ warning: undefined });
+    await alice.chat.read("current", rooms.current);
+    await expect(review(alice, "lost", rooms.lost)).rejects.toMatchObject(REPLACED);
+    await expect(review(alice, "current", rooms.current)).rejects.toMatchObject(REPLACED);
+    await alice.chat.read("also lost", rooms.lost);
+    await expectRemedy(messenger, alice, rooms.lost, rooms.current);
+  },
+);
+
+test("a new wallet with a fast clock is paid in a room where it has replaced the former one", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const lost = await share(messenger, "lost", 0);
+  await alice.chat.read("lost", lost);
+  const both = [...lost, ...(await share(messenger, "current", YEAR_MS))];
+  expect(await review(alice, "both", both)).toMatchObject({ warning: undefined });
+});
+
+test("a future date is no obstacle if the other address has one too, or if it follows an undated profile", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const lost = await share(messenger, "lost", -YEAR_MS);
+  const current = await share(messenger, "current", 0);
+  await alice.chat.read("lost", lost);
+  await withClock(-2 * YEAR_MS, () => review(alice, "current", current));
+
+  const bob = await messenger.open("bob", { seed: "current" });
+  await bob.read([createProfile(bob)]);
+  const successor = [messenger.post("bob", await bob.chat.addressMessage())];
+  expect(await review(alice, "current", successor)).toMatchObject({ warning: undefined });
+});
+
+test("a review warns if a slow clock may have dated the current wallet", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const lost = await share(messenger, "lost", -3_600_000);
+  await withClock(-3_600_000, () => alice.chat.read("lost", lost));
+  const current = await share(messenger, "current", -YEAR_MS);
+  await expect(review(alice, "current", current)).rejects.toMatchObject(REPLACED);
+  expect(describeError((await review(alice, "lost", lost)).warning)).toContain("may have changed wallets");
+  expect(await review(alice, "both", [...current, ...lost])).toMatchObject({ warning: undefined });
+  await expectRemedy(messenger, alice, lost, current);
 });

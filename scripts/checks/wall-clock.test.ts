@@ -44,6 +44,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/node/ledger-sync/src/watcher/watcher.ts": 1,
   "packages/node/service/src/log-line.ts": 1,
   "packages/node/service/src/log-variables.ts": 1,
+  "packages/wallet/client/src/chat/device-rules.ts": 1,
   "packages/wallet/client/src/chat/message-clock.ts": 2,
   "packages/wallet/client/src/chat/review.ts": 1,
   "packages/wallet/sdk/src/chat/member-records.ts": 1,

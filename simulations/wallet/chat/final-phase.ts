@@ -1,6 +1,5 @@
 import { Device } from "./device.ts";
 import { listRooms } from "./messenger.ts";
-import { isKeyBlocked } from "./oracle/check-calls.ts";
 import { parseFields } from "./oracle/read-facts.ts";
 import type { View } from "./oracle/record.ts";
 import { expectCode, type Stage, type Tab } from "./tab.ts";
@@ -71,7 +70,7 @@ async function retryPayout(
       .then(() => undefined, expectCode);
   let error = await pay();
   // A crashed call to the former address holds its lease, even if it has no draft and therefore no bubble.
-  if (error !== undefined && isKeyBlocked(error)) error = await world.clock.sleep(CALL_LEASE_MS).then(pay);
+  if (error?.code === "OutcomeUnknown") error = await world.clock.sleep(CALL_LEASE_MS).then(pay);
   record.lastRetries.push({ ...tab.origin, value: order.amount.value, error });
 }
 

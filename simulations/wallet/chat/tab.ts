@@ -106,13 +106,7 @@ export class Tab {
       startedAt: record.tick(),
       syncedBlocks: wallet.blockCount,
     };
-    const read = {
-      store: before.store,
-      messages,
-      startedAt: before.startedAt,
-      date: Date.now(),
-      endedAt: Infinity,
-    };
+    const read = { store: before.store, messages, startedAt: before.startedAt, endedAt: Infinity };
     record.reads.push(read);
     this.#loaded.set(room, messages);
     for (const confirmation of this.#confirming)

@@ -33,7 +33,7 @@ export function* checkReviews(facts: Facts): Iterable<Violation> {
 }
 
 /** Returns whether an error blames an earlier use of the idempotency key, other than its cancellation. */
-export function isKeyBlocked(error: Error): boolean {
+function isKeyBlocked(error: Error): boolean {
   if (!(error instanceof SdkError)) return false;
   if (error.is("IdempotencyKeyReused")) return error.data.by !== "cancellation";
   return error.is("OutcomeUnknown") || (error.is("InvalidPayment") && error.data.obstacle === "cancelFirst");

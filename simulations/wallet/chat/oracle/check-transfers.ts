@@ -102,15 +102,7 @@ function isKnownAsOutdated(
   const seen = facts.listSeen(store, startedAt, "certainly");
   if (requestId !== undefined && hasEnded(facts.listStatements(seen), requestId, to, undefined)) return true;
 
-  // A message that is dated in the future when it is read can lose to one with an earlier time.
-  const isEarly = (message: Message) => {
-    const first = facts.record.reads.find((read) => read.store === store && read.messages.includes(message));
-    return facts.listStatements([message]).some(({ time }) => first !== undefined && time > first.date);
-  };
-  const [latest] = facts.listLatestAddresses(
-    to,
-    seen.filter((message) => !isEarly(message)),
-  );
+  const [latest] = facts.listLatestAddresses(to, seen);
   if (latest === undefined) return false;
   const isCurrent = facts
     .listStatements(facts.listSeen(store, releasedAt, "possibly"))

@@ -99,8 +99,6 @@ interface Read {
   readonly store: string;
   readonly messages: readonly Message[];
   readonly startedAt: number;
-  /** The time at which the call started, in Unix milliseconds. */
-  readonly date: number;
   /** The tick at which the call resolved, or infinity if it never did. */
   endedAt: number;
 }

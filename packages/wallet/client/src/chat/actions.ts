@@ -18,13 +18,13 @@ import { toError } from "../flow/external-store.ts";
 import { getCancellations } from "../flow/payment-cancellation.ts";
 import type { BubbleActions } from "./bubbles.ts";
 import type { ConversationMethods } from "./conversation-state.ts";
-import { findDeviceObstacle, mayBePaidAlready, type NamedWallets } from "./device-rules.ts";
+import { findDeviceObstacle, hasLateAddress, mayBePaidAlready, type NamedWallets } from "./device-rules.ts";
 import type { MessageClock } from "./message-clock.ts";
+import type { MessageIndex } from "./message-index.ts";
 import { type Order, type ReviewContext, reviewOrder } from "./review.ts";
 import { type Facts, findObstacle, judgeRequest, sumPayments } from "./rules.ts";
 
-export interface ActionContext
-  extends Omit<ReviewContext, "listAddresses" | "requireOpen" | "requirePayable" | "mayBePaidElsewhere"> {
+export interface ActionContext extends Pick<ReviewContext, "wallet" | "identity" | "outbox" | "closing"> {
   readonly send: (conversation: string, text: string) => Promise<unknown>;
   /** Resolves when every earlier call of `read` has been applied. */
   readonly settled: () => Promise<void>;
@@ -32,6 +32,8 @@ export interface ActionContext
   readonly refresh: () => Promise<void>;
   readonly clock: MessageClock;
   readonly named: NamedWallets;
+  /** Returns the messages of every conversation that the chat has read. */
+  readonly listConversations: () => readonly MessageIndex[];
 }
 
 const OBSTACLES = {
@@ -40,7 +42,7 @@ const OBSTACLES = {
   replaced:
     "this user has chosen another wallet; review the payment again with the same idempotency key, or ask for a new request",
   replacedElsewhere:
-    "this user has shared another address in another conversation, or in a message that is no longer loaded; ask them to share their current address in this conversation, and to send any request again",
+    "this user has shared another address in another conversation, or in a message that is no longer loaded; ask them to share their current address in every conversation, and to send any request again",
   payerReplaced: "this request is for another of the payer's wallets; ask for a new request",
   withdrawn: "this request was withdrawn; ask for a new request if it is still due",
   declined: "this request was declined",
@@ -80,7 +82,7 @@ export function createActions(
   const requirePayable = async (order: Order) => {
     await requireOpen(order);
     const payee = await wallet[INTERNALS].chats.readMember(identity, order.to);
-    const obstacle = findDeviceObstacle(facts, order, payee);
+    const obstacle = findDeviceObstacle(facts, order, payee, chat.listConversations());
     if (obstacle !== undefined) throw refuse(obstacle);
   };
   const mayBePaidElsewhere = async (order: Order) =>
@@ -89,9 +91,14 @@ export function createActions(
       payee: await wallet[INTERNALS].chats.readMember(identity, order.to),
       named,
     });
-  const listAddresses = (member: string) =>
-    facts.messages.listAddresses(member).map(({ party }) => party.code);
-  const context = { ...chat, listAddresses, requireOpen, requirePayable, mayBePaidElsewhere };
+  const mayBeReplaced = async ({ to }: Order) =>
+    hasLateAddress(facts, to, await wallet[INTERNALS].chats.readMember(identity, to));
+  const listAddresses = async (member: string) => {
+    const { address, formerAddresses } = await wallet[INTERNALS].chats.readMember(identity, member);
+    const loaded = chat.listConversations().flatMap((messages) => messages.listAddresses(member));
+    return [...loaded.map(({ party }) => party.code), ...(address ? [address.code] : []), ...formerAddresses];
+  };
+  const context = { ...chat, listAddresses, requireOpen, requirePayable, mayBeReplaced, mayBePaidElsewhere };
   const write = async (fields: MessageFields) => {
     chat.closing.throwIfAborted();
     await chat.send(conversation, await wallet[INTERNALS].chats.writeMessage(identity, fields));
@@ -174,7 +181,10 @@ export function createActions(
       const payer = await wallet[INTERNALS].chats.readMember(identity, to);
       const purpose = shared && { to, toAddress: shared.from.code, request: undefined };
       // A replaced wallet would not pay, and the next one's address is not this user's to publish here.
-      let choice = purpose && findDeviceObstacle(facts, purpose, payer) === undefined ? shared : undefined;
+      let choice =
+        purpose && findDeviceObstacle(facts, purpose, payer, chat.listConversations()) === undefined
+          ? shared
+          : undefined;
       let request = await wallet.paymentRequest({ amount, note });
       let keyHash: string | undefined;
       if (idempotencyKey !== undefined) {

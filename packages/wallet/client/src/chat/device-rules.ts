@@ -1,24 +1,57 @@
 /** Applies what this device has read in any conversation, even if it was deleted since. It can only refuse a payment or warn of one. */
-import { isUndated, type MemberFacts } from "@mobilecoin-ts/sdk/internal/values";
+import { isUndated, MAX_TIME, type MemberFacts } from "@mobilecoin-ts/sdk/internal/values";
+import type { MessageIndex } from "./message-index.ts";
 import type { Facts, Purpose } from "./rules.ts";
 import { name, TopicLists } from "./topics.ts";
+
+const CLOCK_TOLERANCE_MS = 600_000;
 
 /** Returns why a payment that its conversation allows must not be made. `payee` is what the device knows of that member. */
 export function findDeviceObstacle(
   { messages }: Facts,
   { to, toAddress, request }: Purpose,
   { address: latest, withdrawn }: MemberFacts,
+  conversations: readonly MessageIndex[],
 ): "withdrawn" | "replacedElsewhere" | undefined {
   if (request !== undefined && withdrawn.includes(request.name)) return "withdrawn";
   const shared = messages.findAddress(to);
   // The server's profile overrides every dated message.
   if (latest === undefined || (shared !== undefined && isUndated(shared))) return undefined;
 
-  if (latest.code === toAddress) return undefined;
+  if (latest.code === toAddress)
+    return mayBeMisdated(messages, to, latest.time, conversations) ? "replacedElsewhere" : undefined;
   const isReplaced =
     request === undefined ||
     messages.listRequests(to, request.name).some(({ addressTime }) => latest.time >= addressTime);
   return isReplaced ? "replacedElsewhere" : undefined;
+}
+
+/**
+ * Returns whether a member's latest address may outrank another conversation's only because it is dated in the future. If this
+ * conversation has the other address too, the member has replaced that one here.
+ */
+function mayBeMisdated(
+  messages: MessageIndex,
+  member: string,
+  time: number,
+  conversations: readonly MessageIndex[],
+): boolean {
+  const present = Date.now() + CLOCK_TOLERANCE_MS;
+  // The successor of an undated profile is not dated by a clock.
+  if (time <= present || time > MAX_TIME) return false;
+  return conversations.some((conversation) => {
+    const other = conversation.findAddress(member);
+    return other !== undefined && other.time <= present && !hasAddress(messages, member, other.from.code);
+  });
+}
+
+/** Returns whether a member may have shared a newer address with a slow clock, outside this conversation. */
+export function hasLateAddress({ messages }: Facts, member: string, { lateAddress }: MemberFacts): boolean {
+  return lateAddress !== undefined && !hasAddress(messages, member, lateAddress);
+}
+
+function hasAddress(messages: MessageIndex, member: string, code: string): boolean {
+  return messages.listAddresses(member).some(({ party }) => party.code === code);
 }
 
 /**

@@ -121,6 +121,7 @@ class OpenChat implements Chat {
       refresh: () => this.#queue.run(() => this.#refresh()),
       clock: new MessageClock(),
       named: new NamedWallets(),
+      listConversations: () => [...this.#conversations.values()].map(({ facts }) => facts.messages),
     };
     this.#ledger = new LedgerView(wallet);
     this.#contacts = new Contacts(identity.user);

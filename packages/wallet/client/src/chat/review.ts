@@ -31,8 +31,10 @@ export interface ReviewContext {
   readonly requirePayable: (order: Order) => Promise<void>;
   /** Returns whether another of the user's wallets may have paid the order's request. */
   readonly mayBePaidElsewhere: (order: Order) => Promise<boolean>;
-  /** Returns the codes of every address that a member has had. */
-  readonly listAddresses: (member: string) => readonly string[];
+  /** Returns whether the payee may have replaced the order's address, although its message has the latest date. */
+  readonly mayBeReplaced: (order: Order) => Promise<boolean>;
+  /** Returns the codes of every address that a member has had, in any conversation. */
+  readonly listAddresses: (member: string) => Promise<readonly string[]>;
 }
 
 export interface Order extends Omit<Draft, "amount" | "time"> {
@@ -51,6 +53,12 @@ const OTHER_WALLET = new SdkError(
   "InvalidPayment",
   "another wallet of this user may have paid this request, or a request that replaced it may have been paid; ask the requester, or check that wallet's history, before you confirm",
   { data: { reason: "replaced", advice: "otherWallet" } },
+);
+
+const OTHER_ADDRESS = new SdkError(
+  "InvalidPayment",
+  "another address of this user has an earlier date, but appeared later; ask them to share their current address in this conversation before you confirm",
+  { data: { reason: "replaced", advice: "otherAddress" } },
 );
 
 /** Resolves to the first state that `isDone` accepts. Rejects if the chat is closed first. */
@@ -117,6 +125,7 @@ export async function reviewOrder(
     };
   }
   await context.requirePayable(order);
+  await requireNoFormerCall(context, order);
   if (quote === undefined) throw error;
 
   const { payments, entries } = await wallet[INTERNALS].findPossibleRepeats({
@@ -130,9 +139,10 @@ export async function reviewOrder(
     const { chats } = wallet[INTERNALS];
     await context.requirePayable(order);
     if (earlier === "needsRedirect") {
-      const state = await chats.redirectPayout(identity, toPayout(context, order));
+      const state = await chats.redirectPayout(identity, await toPayout(context, order));
       if (state.kind === "paid") return state.payment;
     }
+    await requireNoFormerCall(context, order);
 
     const draft = { ...order, amount: quote.amount, time: Date.now() };
     // No save may finish after the transaction is stored, because it could restore a draft that has been announced.
@@ -182,13 +192,22 @@ export async function reviewOrder(
     return result;
   };
   const warning =
+    ((await context.mayBeReplaced(order)) ? OTHER_ADDRESS : undefined) ??
     ((await context.mayBePaidElsewhere(order)) ? OTHER_WALLET : quotedCall?.warning) ??
     (payments.length + entries.length > 0 ? MAY_REPEAT : undefined);
   return { to, ...quote, warning, isPaid: false, confirm };
 }
 
-function toPayout({ listAddresses }: ReviewContext, { key, to, toAddress, amount }: Order): Payout {
-  return { key, to, toAddress, amount, knownAddresses: listAddresses(to) };
+async function toPayout(
+  { listAddresses }: ReviewContext,
+  { key, to, toAddress, amount }: Order,
+): Promise<Payout> {
+  return { key, to, toAddress, amount, knownAddresses: await listAddresses(to) };
+}
+
+async function requireNoFormerCall(context: ReviewContext, order: Order): Promise<void> {
+  if (order.isNewKey || order.request !== undefined) return;
+  await context.wallet[INTERNALS].chats.requireNoFormerCall(context.identity, await toPayout(context, order));
 }
 
 /**
@@ -206,7 +225,7 @@ async function findEarlier(
     return payment?.outcome === "paid" ? payment : undefined;
   } catch (error) {
     if (readKeyRejection(error) !== "otherTerms" || order.request) throw error;
-    const state = await wallet[INTERNALS].chats.checkPayout(identity, toPayout(context, order));
+    const state = await wallet[INTERNALS].chats.checkPayout(identity, await toPayout(context, order));
     if (state.kind === "otherTerms") throw error;
     return state.kind === "paid" ? state.payment : "needsRedirect";
   }

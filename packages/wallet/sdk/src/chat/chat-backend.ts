@@ -148,6 +148,10 @@ export class ChatBackend {
     return this.#parts.payouts.check(identity, payout);
   }
 
+  async requireNoFormerCall(identity: ChatIdentity, payout: Payout): Promise<void> {
+    return this.#parts.payouts.requireNoFormerCall(identity, payout);
+  }
+
   async redirectPayout(identity: ChatIdentity, payout: Payout): Promise<PayoutState> {
     return this.#parts.payouts.redirect(identity, payout);
   }

@@ -47,12 +47,21 @@ test("a repeated address or withdrawal keeps its latest time", async () => {
   expect(await new MemberRecords(records).find(identity, "bob")).toMatchObject({ withdrawn: ["a", "b"] });
 });
 
-test("a fast clock does not outrank a message that is written later", async () => {
-  await read(100, address("fast", 900));
-  expect(await read(200, address("before", 100), address("ahead", 201))).toMatchObject({ code: "fast" });
-  expect(await read(300, address("ahead", 201))).toMatchObject({ code: "fast" });
-  expect(await read(300, address("later", 300))).toMatchObject({ code: "later" });
-  expect(await read(1000, address("fast", 900))).toMatchObject({ code: "later" });
+test("this device's clock never makes an older address win", async () => {
+  await read(100, address("new", 900));
+  expect(await read(1000, address("old", 500))).toMatchObject({ code: "new" });
+});
+
+test("an earlier address that first appears long after the latest one is late, until a later message", async () => {
+  const findLate = async () => (await new MemberRecords(records).find(identity, "bob")).lateAddress;
+  await read(100, address("x", 50));
+  await read(600_100, address("loaded", 1));
+  await read(600_101, address("loaded", 1));
+  expect(await findLate()).toBeUndefined();
+  await read(600_101, address("slow", 2), address("loaded", 1), address("x", 50));
+  expect(await findLate()).toBe("slow");
+  await read(600_102, address("x", 51));
+  expect(await findLate()).toBeUndefined();
 });
 
 test("a record is bounded, belongs to one identity, and is written only if it changes", async () => {

@@ -15,6 +15,8 @@ const MEMBER = "chat member";
 
 const MAX_FORMER_ADDRESSES = 8;
 const MAX_WITHDRAWALS = 256;
+/** The time within which an app is expected to load the messages that already exist. */
+const LOADING_MS = 600_000n;
 
 /** An address's code or a request's name, with the latest time at which a message has stated it. */
 interface Dated {
@@ -24,12 +26,14 @@ interface Dated {
 
 interface MemberRecord {
   readonly address: Dated | undefined;
-  /** The time at which this device first read the message of `address`, by its own clock. */
+  /** The time at which this device first read the message of `address`, by its own clock. It never orders addresses. */
   readonly readAt: bigint;
   readonly formerAddresses: readonly Dated[];
   readonly withdrawals: readonly Dated[];
   /** Whether this is the chat's own user, who has written from another account. */
   readonly hasOtherWallet: boolean;
+  /** See `MemberFacts.lateAddress`. It is empty if there is none. */
+  readonly lateAddress: string;
 }
 
 const dated = message<Dated>("ChatDated", { name: f.string(1), time: f.uint64(2) });
@@ -39,6 +43,7 @@ const codec = message<MemberRecord>("ChatMember", {
   formerAddresses: f.repeated(3, dated),
   withdrawals: f.repeated(4, dated),
   hasOtherWallet: f.bool(5),
+  lateAddress: f.string(6),
 });
 
 type Change = (record: MemberRecord) => MemberRecord;
@@ -70,11 +75,13 @@ export class MemberRecords {
     const id = nameMember(identity, member);
     const changes = this.#unsaved.get(id) ?? [];
     const record = apply(await this.#records.get(MEMBER, id), changes);
-    const { address, formerAddresses, withdrawals, hasOtherWallet } = record;
+    const { address, formerAddresses, lateAddress, withdrawals, hasOtherWallet } = record;
     const former = formerAddresses.find(({ name }) => name !== address?.name);
     return {
       address: address && { code: address.name, time: Number(address.time) },
       formerAddressTime: former && Number(former.time),
+      formerAddresses: formerAddresses.map(({ name }) => name),
+      lateAddress: lateAddress || undefined,
       withdrawn: withdrawals.map(({ name }) => name),
       hasOtherWallet,
     };
@@ -118,25 +125,19 @@ function toChange({ user }: ChatIdentity, read: ReadMessage, now: bigint): Chang
   });
 }
 
+/** Orders addresses as a conversation does, so that neither this device's clock nor the order of reading decides the latest one. */
 function addAddress(record: MemberRecord, read: AddressMessage, now: bigint): MemberRecord {
   const { address: current, readAt, formerAddresses } = record;
   const next = { name: read.from.code, time: BigInt(read.time) };
-  if (current === undefined) return { ...record, address: next, readAt: now };
-  if (current.name === next.name)
-    return next.time <= current.time ? record : { ...record, address: next, readAt: now };
+  const replaced = { ...record, address: next, readAt: now, lateAddress: "" };
+  if (current === undefined) return replaced;
+  if (current.name === next.name) return next.time > current.time ? replaced : record;
 
-  if (hasItem(formerAddresses, next)) return record;
   const isDatedLater = next.time === current.time ? next.name > current.name : next.time > current.time;
-  // A message that was written since the current one was read is the later one, even if a fast clock dated that one.
-  const isWrittenSince = readAt < next.time && next.time <= now;
-  if (!isWrittenSince && !isDatedLater)
-    return { ...record, formerAddresses: keepLatest(formerAddresses, next, MAX_FORMER_ADDRESSES) };
-  return {
-    ...record,
-    address: next,
-    readAt: now,
-    formerAddresses: keepLatest(formerAddresses, current, MAX_FORMER_ADDRESSES),
-  };
+  const former = keepLatest(formerAddresses, isDatedLater ? current : next, MAX_FORMER_ADDRESSES);
+  if (isDatedLater) return { ...replaced, formerAddresses: former };
+  const isLate = former.includes(next) && now - readAt > LOADING_MS;
+  return { ...record, formerAddresses: former, lateAddress: isLate ? next.name : record.lateAddress };
 }
 
 function hasItem(items: readonly Dated[], item: Dated): boolean {

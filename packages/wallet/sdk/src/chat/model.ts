@@ -132,6 +132,10 @@ export interface MemberFacts {
   readonly address: { readonly code: string; readonly time: number } | undefined;
   /** The latest time of the user's address messages for other addresses than `address`. */
   readonly formerAddressTime: number | undefined;
+  /** The codes in the user's most recent other address messages. */
+  readonly formerAddresses: readonly string[];
+  /** The code in a message that is dated before `address`, but was first read long after it. A slow clock may have dated it. */
+  readonly lateAddress: string | undefined;
   /** The names of the requests that the user has withdrawn. */
   readonly withdrawn: readonly string[];
   /** Whether this is the chat's own user, who has written from another account. */
@@ -198,7 +202,7 @@ export interface Draft {
 /** A payment to a member that is not for a request. `toAddress` is the member's current address. */
 export interface Payout extends Pick<Draft, "key" | "to" | "toAddress"> {
   readonly amount: AmountLike;
-  /** The codes of every address that the loaded messages name for the member. */
+  /** The codes of every address that this device has read for the member, in any conversation. */
   readonly knownAddresses: readonly string[];
 }
 

@@ -5,6 +5,7 @@
  * "Payouts in a chat" in docs/internals/adr/0009.
  */
 import { SdkError } from "../error.ts";
+import { findCallRecord } from "../payments/calls/call-records.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { readRequestId } from "../payments/journal/request-id.ts";
 import {
@@ -17,6 +18,7 @@ import {
 import { amountWithToken } from "../payments/model/arguments.ts";
 import { outcomeUnknown } from "../payments/model/errors.ts";
 import { isKeyError, readKeyRejection } from "../payments/model/key-errors.ts";
+import { isCurrent } from "../payments/model/lease-time.ts";
 import { canonicalTerms, type PaymentTerms } from "../payments/model/terms.ts";
 import { readTarget } from "../payments/payee.ts";
 import { Payment } from "../payments/payment.ts";
@@ -57,6 +59,20 @@ export class Payouts {
     const record = await journal.apply(payout.key, { type: "redirected", from: former.terms, to });
     if (!acceptsTerms(record, to)) throw mayStillLand();
     return state;
+  }
+
+  /**
+   * Throws `OutcomeUnknown` if a call to a former address may still be running, perhaps in another process. The journal has no
+   * record of such a call until it has a transaction.
+   */
+  async requireNoFormerCall(identity: ChatIdentity, payout: Payout): Promise<void> {
+    const call = await findCallRecord(this.#records, payout.key);
+    if (!call?.leases.some(isCurrent)) return;
+    const isCallTo = (address: string) =>
+      canonicalTerms(this.#createTerms(payout, address)) === canonicalTerms(call.terms);
+    if (isCallTo(payout.toAddress)) return;
+    if ([...(await this.#listAddresses(identity, payout))].some(isCallTo))
+      throw outcomeUnknown("a call to this user's former address may still be running");
   }
 
   /** Returns a payout's state, and its record if that has to be redirected. */

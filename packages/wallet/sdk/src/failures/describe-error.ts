@@ -140,7 +140,7 @@ const BY_OBSTACLE: Readonly<Record<string, string>> = {
   missing: "This contact has not shared an address.",
   replaced: "This contact has changed wallets.",
   replacedElsewhere:
-    "This contact has changed wallets. Ask them to share their address in this conversation.",
+    "This contact has changed wallets. Ask them to share their address in each of your conversations.",
   payerReplaced: "You have changed wallets since this request was sent. Ask for a new request.",
   cancelFirst: "This contact has changed wallets. Cancel this payment before you send a new one.",
   withdrawn: "This request was withdrawn.",
@@ -232,6 +232,8 @@ function describeReplacement({ data }: SdkError): string | undefined {
   if (data.reason !== "replaced") return undefined;
   if (data.advice === "review")
     return "A later payment has the same recipient and amount. Send this one only if you want to pay both.";
+  if (data.advice === "otherAddress")
+    return "This contact may have changed wallets. Ask them to share their address in this conversation.";
   if (data.advice === "otherWallet")
     return "Another of your wallets may have paid this request, or it may have been replaced. Ask the requester before you confirm.";
   if (data.advice === "mayRepeat")
