@@ -74,13 +74,17 @@ describe("after the payer replaces the wallet, a repeated key", () => {
     const { code } = await shop.wallet.paymentRequest({ amount: "1 MOB", id });
     await (await old.wallet.pay({ to: code }, { idempotencyKey: "part" })).confirmed();
     await expect(repeat()).rejects.toMatchObject(CLOSED);
+    await expect((await shop.read(messenger.list("request"))).request(order)).rejects.toMatchObject(CLOSED);
     expect(messenger.list("request")).toHaveLength(1);
   });
 
   test("is rejected in every room if the request is unpaid", async () => {
-    const { messenger, shop } = await request();
+    const { messenger, old, shop } = await request();
     const other = await shop.chat.read("other", messenger.list("address"));
     await expect(other.request(order)).rejects.toMatchObject(CLOSED);
+    await expect((await shop.read()).request(order)).rejects.toMatchObject(CLOSED);
+    await old.read();
+    messenger.post("alice", await old.chat.addressMessage());
     await expect((await shop.read()).request(order)).rejects.toMatchObject(CLOSED);
     expect(messenger.list("request")).toHaveLength(1);
   });
