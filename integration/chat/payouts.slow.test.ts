@@ -197,6 +197,8 @@ test("a confirmation's outcome is unknown if another tab has since started a cal
   const tab = await messenger.open("alice", { store: alice.store });
   const retry = await review(tab);
   const { promise, reject } = Promise.withResolvers<boolean>();
+  // The chat cannot close until the save has ended.
+  onTestFinished(() => reject(new Error("the test has ended")));
   const save = vi.spyOn(alice.wallet[INTERNALS].chats, "saveDraft").mockReturnValue(promise);
   // The first tab has not learned of the new address.
   const facts = await alice.wallet[INTERNALS].chats.readMember({ domain: DOMAIN, user: "alice" }, "nobody");
