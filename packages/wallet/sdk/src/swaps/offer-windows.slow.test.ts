@@ -29,6 +29,8 @@ async function recordQueries(
 ): Promise<number[][]> {
   const network = await MemoryFogNetwork.create();
   const account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  // In a small ledger, an offer's ring often starts with the taker's input, and the offer is then rejected.
+  if (event === "taken") network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(500).fill(1n));
   network.fund(bob.defaultSubaddress, Array<bigint>(25).fill(want.value), want.tokenId);
   network.fund(account.defaultSubaddress, [5n * MOB, 5n * MOB]);
   const store = memoryStore();
