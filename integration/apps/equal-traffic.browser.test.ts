@@ -10,6 +10,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { typeInto } from "../../testkit/browser/typing.ts";
 import { WALLET_ROUTES, type WalletRoute } from "./wallet-routes.ts";
 
 const chromiumPath = findChromium();
@@ -133,7 +134,7 @@ class User {
 
   async #addContact(): Promise<void> {
     await this.wallet.go(`/people/add?code=${this.address}`);
-    await this.page.getByRole("textbox", { name: "Name" }).fill("Ann");
+    await typeInto(this.page.getByRole("textbox", { name: "Name" }), "Ann");
     await this.page.locator("form button[type=submit]").click();
     await this.page.waitForURL(/#\/people\/(?!add)./);
   }

@@ -14,6 +14,7 @@ import { SampleNode } from "../../packages/node/explorer-api/src/testing/sample-
 import { PAGES_FOLDER } from "../../scripts/apps/make-pages.ts";
 import { findChromium } from "../../scripts/find-program.ts";
 import { startTranslator } from "../../testkit/browser/translator.ts";
+import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 
 const chromiumPath = findChromium();
 const PROXY_PATH = "/test/chain";
@@ -96,9 +97,10 @@ describe("the explorer in a browser", () => {
   test("finds an output by its key and opens its permalink", async () => {
     const { publicKey } = ledger.blockContents(3n).outputs[2]!;
     await page.goto(`${url}#/blocks`);
-    await page
-      .getByLabel("Search by block, output or key image")
-      .fill(`0x${bytesToHex(publicKey).toUpperCase()}`);
+    await pasteInto(
+      page.getByLabel("Search by block, output or key image"),
+      `0x${bytesToHex(publicKey).toUpperCase()}`,
+    );
     await page.keyboard.press("Enter");
     await page.getByText("identifies this output").waitFor();
     expect(page.url()).toBe(`${url}#/blocks/3/outputs/${bytesToHex(publicKey)}`);
@@ -163,10 +165,10 @@ describe("the explorer in a browser", () => {
       visitor.on("framenavigated", (frame) => urls.push(frame.url()));
       await visitor.goto(`${url}#/${path}`);
       const search = visitor.getByRole("searchbox");
-      await search.fill("abandon ".repeat(24));
+      await pasteInto(search, "abandon ".repeat(24));
       await search.press("Enter");
       await visitor.locator("search").getByText("Addresses aren’t in the ledger").waitFor();
-      await search.fill("#2");
+      await typeInto(search, "#2");
       await search.press("Enter");
       await visitor.getByRole("heading", { name: "Block 2", level: 1 }).waitFor();
       expect(urls.filter((one) => one.includes("abandon"))).toEqual([]);

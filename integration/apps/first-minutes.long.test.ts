@@ -71,8 +71,8 @@ describe("a new user's first minutes with the web wallet on a local network", ()
   test("names a verified sender once they are saved as a contact", async () => {
     const { screen } = bob.wallet;
     await bob.wallet.go("/people/add");
-    await screen.fill(byRole("textbox", contacts.name), "Alice");
-    await screen.fill(byRole("textbox", contacts.address), await alice.wallet.address());
+    await screen.type(byRole("textbox", contacts.name), "Alice");
+    await screen.paste(byRole("textbox", contacts.address), await alice.wallet.address());
     await screen.click(byRole("button", contacts.save));
     await screen.find(byRole("heading", "Alice"));
     await bob.wallet.go("/");
@@ -142,7 +142,7 @@ describe("a new user's first minutes with the web wallet on a local network", ()
     await sender.create();
     await sender.getTestFunds();
     await sender.go("/gifts/new");
-    await sender.screen.fill(byRole("textbox", "Amount"), "5");
+    await sender.screen.type(byRole("textbox", "Amount"), "5");
     await sender.screen.click(byRole("button", "Review"));
     await sender.confirm();
     await sender.screen.click(byRole("button", "Copy link"));

@@ -1,5 +1,6 @@
 import type { Page } from "playwright-core";
 import { byRole, type Screen } from "../../testkit/apps/screen.ts";
+import { pasteInto } from "../../testkit/browser/typing.ts";
 
 /** An upper bound on the number of tab stops on a page. */
 const MAX_TAB_STOPS = 80;
@@ -36,10 +37,9 @@ export class Keyboard {
     await this.#page.keyboard.type(text);
   }
 
-  /** Inserts text as if it were pasted from the clipboard. */
   async paste(name: string, text: string): Promise<void> {
     await this.goTo(name);
-    await this.#page.keyboard.insertText(text);
+    await pasteInto(this.#page.locator(":focus"), text);
   }
 
   async press(name: string): Promise<void> {

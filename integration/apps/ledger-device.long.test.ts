@@ -158,10 +158,10 @@ describe.skipIf(chromiumPath === undefined)("a Ledger account in the web wallet"
     await page.reload();
     await wallet.create();
     await wallet.go("/settings/accounts/add");
-    await screen.fill(byRole("textbox", accounts.name), "Savings");
+    await screen.type(byRole("textbox", accounts.name), "Savings");
     await screen.click(button(text.connect));
     await screen.click(withText("summary", text.options.title));
-    await screen.fill(byRole("textbox", text.options.index), "2");
+    await screen.type(byRole("textbox", text.options.index), "2");
     await page.getByLabel(text.options.fog).click();
     await screen.click(button(text.connectAction));
     await page.getByLabel(syncMessages.scanStart.label).selectOption("new");

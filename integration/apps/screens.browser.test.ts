@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { SAMPLE_CODE } from "../../apps/wallet/src/session/testing/sample-session.ts";
 import { Gallery } from "../../scripts/apps/gallery/gallery.ts";
 import { findChromium } from "../../scripts/find-program.ts";
+import { typeInto } from "../../testkit/browser/typing.ts";
 
 const chromium = findChromium();
 
@@ -82,7 +83,7 @@ describe.skipIf(chromium === undefined)("on a screen of 320 pixels", () => {
     ["swaps/new", "19.98744"],
   ] as const)("%s names an available amount that leaves the fee", async ([story, available]) => {
     await gallery.show(story);
-    await gallery.frame.locator("input[inputmode=decimal]").first().fill("5000");
+    await typeInto(gallery.frame.locator("input[inputmode=decimal]").first(), "5000");
     await expect
       .poll(() => gallery.frame.getByText("more than your balance").textContent())
       .toContain(available);

@@ -8,6 +8,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { PASSWORD, WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { typeInto } from "../../testkit/browser/typing.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { startBlockingProxy } from "./blocking-proxy.ts";
 
@@ -78,7 +79,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await wallet.getTestFunds();
     await wallet.go("/pay");
     await page.getByRole("button", { name: /devnet-1/ }).click();
-    await page.getByRole("textbox", { name: "Amount", exact: true }).fill("1");
+    await typeInto(page.getByRole("textbox", { name: "Amount", exact: true }), "1");
     await wallet.submitForReview();
     await wallet.confirm();
     await wallet.waitForStatus("confirmed");
@@ -113,7 +114,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await page.goBack();
     await token.selectOption("MOB");
     await expect.poll(() => amount.inputValue()).toBe("99.9996");
-    await amount.fill("5");
+    await typeInto(amount, "5");
     await token.selectOption("eUSD");
     await page.getByText(/7\seUSD/).waitFor();
     expect(await amount.inputValue()).toBe("5");
@@ -136,19 +137,19 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await wallet.create();
     const address = await wallet.address();
     await wallet.go("/settings/accounts/add");
-    await page.getByLabel("Account name").fill("Savings");
+    await typeInto(page.getByLabel("Account name"), "Savings");
     await button("Create account").click();
     await page.waitForURL(({ hash }) => !hash.endsWith("/add"));
     await wallet.getTestFunds();
     await wallet.go("/settings/lock");
     await page.getByLabel("Require password for large payments").click();
-    await page.getByLabel("Large payment threshold").fill("10");
+    await typeInto(page.getByLabel("Large payment threshold"), "10");
     await button("Save amount").click();
     await button("Save amount").waitFor({ state: "detached" });
 
     await wallet.go("/pay");
     await page.getByRole("region", { name: "Your accounts" }).getByRole("button").click();
-    await amount.fill("100.");
+    await typeInto(amount, "100.");
     await page.getByText("Not enough left for the network fee").waitFor();
     expect(await button("Continue").isDisabled()).toBe(true);
     await button("Max").click();
@@ -162,7 +163,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await button("Enter in MOB").click();
     await expect.poll(() => amount.inputValue()).toBe("99.9996");
     await button("Enter in GBP").click();
-    await amount.fill("5");
+    await typeInto(amount, "5");
     await page.getByText("20 MOB (test funds, no real value)").waitFor();
     expect(priceRequests).toEqual([
       "https://api.coingecko.com/api/v3/simple/price?ids=mobilecoin&vs_currencies=gbp&include_last_updated_at=true",
@@ -174,11 +175,11 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await expect.poll(() => page.locator(".payee-address code").textContent()).toBe(address);
     await wallet.confirm();
     const password = page.getByLabel("Password", { exact: true });
-    await password.fill("not the password");
+    await typeInto(password, "not the password");
     await password.press("Enter");
     await page.getByText("Incorrect password").waitFor();
     expect(page.url()).toMatch(/#\/pay\/check$/);
-    await password.fill(PASSWORD);
+    await typeInto(password, PASSWORD);
     await password.press("Enter");
     await page.locator("[data-status=confirmed]").waitFor();
 
@@ -191,7 +192,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await page.getByRole("link", { name: "Back" }).click();
     expect(await amount.isEditable()).toBe(false);
     await button("Change amount").click();
-    await amount.fill("1");
+    await typeInto(amount, "1");
     expect(await button("Max").count()).toBe(0);
 
     // The network never receives this payment, and receives its cancellation only after a reload.
@@ -227,7 +228,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     // Unlike the preset, a custom source needs a reload.
     await wallet.go("/settings/rates");
     await page.getByText("Use a custom price source").click();
-    await page.getByLabel("Price URL").fill("https://rates.example/mob");
+    await typeInto(page.getByLabel("Price URL"), "https://rates.example/mob");
     await button("Load prices").click();
     await page.getByText("Restart to connect to rates.example").waitFor();
     await page.reload();
@@ -258,7 +259,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await wallet.getTestFunds();
     await wallet.go("/settings/lock");
     await page.getByLabel("Require password for large payments").click();
-    await page.getByLabel("Large payment threshold").fill("10");
+    await typeInto(page.getByLabel("Large payment threshold"), "10");
     await page.getByRole("button", { name: "Save amount" }).click();
     await page.getByRole("button", { name: "Save amount" }).waitFor({ state: "detached" });
 

@@ -4,6 +4,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { typeInto } from "../../testkit/browser/typing.ts";
 
 const chromiumPath = findChromium();
 
@@ -54,13 +55,13 @@ describe.skipIf(chromiumPath === undefined)("the web wallet on a slow network", 
     const review = page.getByRole("button", { name: "Review" });
     const sheet = page.getByRole("dialog");
     await wallet.go("/gifts/new");
-    await amount.fill("0.001");
+    await typeInto(amount, "0.001");
     const resume = stall();
     await review.click();
     expect(await sheet.locator("button.hold").isDisabled()).toBe(true);
     await sheet.getByRole("button", { name: "Close" }).click();
     await page.getByLabel("Token").selectOption("eUSD");
-    await amount.fill("5");
+    await typeInto(amount, "5");
     await review.click();
     resume("continue");
     await wallet.screen.first({ ready: { css: "button.hold" } });
@@ -75,8 +76,8 @@ describe.skipIf(chromiumPath === undefined)("the web wallet on a slow network", 
           ?.replace(",", ""),
       );
     await wallet.go("/pay/swap/new");
-    await page.getByRole("textbox", { name: "You give" }).fill("50");
-    await page.getByRole("textbox", { name: "You receive" }).fill("1");
+    await typeInto(page.getByRole("textbox", { name: "You give" }), "50");
+    await typeInto(page.getByRole("textbox", { name: "You receive" }), "1");
     await wallet.submitForReview();
     const reviewed = await blocksIn("dialog[open]");
     await wallet.confirm();

@@ -4,6 +4,7 @@ import { SAMPLE_CODE } from "../../apps/wallet/src/session/testing/sample-sessio
 import { Gallery } from "../../scripts/apps/gallery/gallery.ts";
 import { CHECKS } from "../../scripts/apps/gallery/views.ts";
 import { findChromium } from "../../scripts/find-program.ts";
+import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 
 const chromium = findChromium();
 
@@ -40,13 +41,13 @@ describe.skipIf(chromium === undefined)("app screens", () => {
     await gallery.show("payments/prepare-again");
     const { frame } = gallery;
     const amount = frame.getByRole("textbox").last();
-    await frame.getByRole("textbox").first().fill(SAMPLE_CODE.slice(1));
-    await amount.fill("2000");
+    await pasteInto(frame.getByRole("textbox").first(), SAMPLE_CODE.slice(1));
+    await typeInto(amount, "2000");
     await frame.getByText("Der Betrag übersteigt dein Guthaben").waitFor();
     await amount.press("Enter");
     expect(await gallery.findings()).toEqual([]);
     expect(await frame.getByRole("dialog").count()).toBe(0);
-    await amount.fill("5");
+    await typeInto(amount, "5");
     await amount.press("Enter");
     await frame
       .getByRole("dialog")
@@ -57,7 +58,7 @@ describe.skipIf(chromium === undefined)("app screens", () => {
 
   test("offline signing leaves room for the fee", async () => {
     await gallery.show("payments/prepare-again");
-    await gallery.frame.getByRole("textbox").last().fill("1234,5678");
+    await typeInto(gallery.frame.getByRole("textbox").last(), "1234,5678");
     await gallery.frame.getByText(/gebühr/i).waitFor();
     expect(await gallery.frame.getByRole("textbox").last().getAttribute("aria-invalid")).toBe("true");
   });

@@ -8,6 +8,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { pasteInto } from "../../testkit/browser/typing.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { findFreeBasePort } from "../../testkit/network/base-port.ts";
 import { NETWORK_READY } from "../../testkit/package/quick-start.ts";
@@ -104,7 +105,7 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
     const network = await localNetwork({ url: apps.wallet });
     await using wallet = await openWallet({ network, account: generateMnemonic() });
     const submit = async (address: string) => {
-      await page.getByLabel("Address").fill(address);
+      await pasteInto(page.getByLabel("Address"), address);
       await page.getByRole("button", { name: "Get coins" }).click();
     };
     await submit("<b>");

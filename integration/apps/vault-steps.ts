@@ -1,5 +1,6 @@
 /** Steps for tests that need Playwright's Chromium-only features, such as DevTools sessions and storage state. */
 import type { Locator, Page } from "playwright-core";
+import { typeInto } from "../../testkit/browser/typing.ts";
 
 export const PASSWORD = "plum rocket window tango";
 
@@ -17,14 +18,14 @@ export function unlocked(page: Page): Promise<void> {
 
 /** Chooses the password for a new or restored wallet, and waits for the wallet to open. */
 export async function createWallet(page: Page): Promise<void> {
-  await page.getByLabel("Confirm password", { exact: true }).fill(PASSWORD);
+  await typeInto(page.getByLabel("Confirm password", { exact: true }), PASSWORD);
   await enterPassword(page);
   await unlocked(page);
 }
 
 export async function enterPassword(page: Page, password = PASSWORD): Promise<void> {
   const field = page.getByLabel("Password", { exact: true });
-  await field.fill(password);
+  await typeInto(field, password);
   await field.press("Enter");
 }
 

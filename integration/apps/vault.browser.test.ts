@@ -7,6 +7,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 import { button, chooseRestoreFile, createWallet, enterPassword, navigate, unlocked } from "./vault-steps.ts";
 
 const chromiumPath = findChromium();
@@ -49,8 +50,8 @@ describe("restoring and protecting the web wallet", () => {
     const numbered = generateMnemonic()
       .split(" ")
       .map((word, index) => `${index + 1}. ${word}`);
-    await tab.getByLabel("Word 1", { exact: true }).fill(numbered.slice(0, 12).join(" "));
-    await tab.getByLabel("Word 13", { exact: true }).fill(numbered.slice(12).join(" "));
+    await pasteInto(tab.getByLabel("Word 1", { exact: true }), numbered.slice(0, 12).join(" "));
+    await pasteInto(tab.getByLabel("Word 13", { exact: true }), numbered.slice(12).join(" "));
     await tab.getByText("This recovery phrase is valid").waitFor();
     await button(tab, "Continue").click();
     await createWallet(tab);
@@ -73,7 +74,7 @@ describe("restoring and protecting the web wallet", () => {
       await page.getByRole("dialog").waitFor({ state: "hidden" });
     };
     await toggle.click();
-    await limit.fill("500");
+    await typeInto(limit, "500");
     await limit.press("Enter");
     await cancel();
     await toggle.click();
@@ -157,7 +158,7 @@ describe("restoring and protecting the web wallet", () => {
   test("confirms a short phrase, and leaves Send when another tab removes the account", async () => {
     const words = mnemonicFromEntropy(new Uint8Array(16).fill(9)).split(" ");
     await navigate(page, "/settings/accounts/add");
-    await page.getByLabel("Account name").fill("Savings");
+    await typeInto(page.getByLabel("Account name"), "Savings");
     await button(page, "Restore an account").click();
     await page.getByLabel("Word 1", { exact: true }).pressSequentially(`${words.join(" ")} `);
     await button(page, "Continue").click();
@@ -174,7 +175,7 @@ describe("restoring and protecting the web wallet", () => {
     await button(other, "Verify").waitFor();
     for (const [index, word] of words.entries()) {
       const field = other.getByLabel(`Word ${index + 1}`, { exact: true });
-      if (await field.isVisible()) await field.fill(word);
+      if (await field.isVisible()) await typeInto(field, word);
     }
     await button(other, "Verify").click();
     await button(other, "Done").click();

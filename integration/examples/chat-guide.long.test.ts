@@ -1,4 +1,5 @@
 /** Type-checks and runs the React files of docs/sdk/chat.md, with the React example's Vite setup. */
+
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { requestTestFunds } from "@mobilecoin-ts/client";
@@ -6,6 +7,7 @@ import { expect, test } from "vitest";
 import { findChromium } from "../../scripts/find-program.ts";
 import { serveApps } from "../../testkit/apps/running-apps.ts";
 import { launchChromium } from "../../testkit/browser/chromium.ts";
+import { typeInto } from "../../testkit/browser/typing.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import { installExample } from "../../testkit/package/installed-package.ts";
 
@@ -95,17 +97,17 @@ test.skipIf(chromiumPath === undefined)(
     const { fromAddress } = JSON.parse((await page.textContent("output")) ?? "");
     await requestTestFunds(fromAddress, { url: network });
 
-    await alice.getByLabel("Amount in MOB").fill("500");
+    await typeInto(alice.getByLabel("Amount in MOB"), "500");
     await button(alice, "Send").click();
     await alice.getByText("You need 500.0004 MOB with the fee, but 100 MOB is available.").waitFor();
-    await alice.getByLabel("Amount in MOB").fill("12.5");
+    await typeInto(alice.getByLabel("Amount in MOB"), "12.5");
     await button(alice, "Send").click();
     await alice.getByText("Fee 0.0004 MOB, total 12.5004 MOB").waitFor();
     await button(alice, "Send now").click();
     await bob.getByText("payment from alice: paid").waitFor();
     await bob.getByText("12.5 MOB").waitFor();
 
-    await bob.getByLabel("Amount in MOB").fill("3");
+    await typeInto(bob.getByLabel("Amount in MOB"), "3");
     await button(bob, "Request").click();
     await button(alice, "Pay").click();
     await button(alice, "Send now").click();

@@ -5,6 +5,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { serveApps } from "../../testkit/apps/running-apps.ts";
 import { launchChromium } from "../../testkit/browser/chromium.ts";
 import { listTranslated, startTranslator } from "../../testkit/browser/translator.ts";
+import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import { installExample } from "../../testkit/package/installed-package.ts";
 
@@ -70,21 +71,21 @@ test.skipIf(chromiumPath === undefined)(
 
     await button("Create wallet").click();
     expect(await listTranslated(page)).not.toContain(await page.textContent("code"));
-    await page.getByLabel("Password").fill("12345678");
+    await typeInto(page.getByLabel("Password"), "12345678");
     await page.getByText("too easy to guess").waitFor();
     expect(await button("Open wallet").isDisabled()).toBe(true);
-    await page.getByLabel("Password").fill(PASSWORD);
+    await typeInto(page.getByLabel("Password"), PASSWORD);
     await button("Open wallet").click();
     await waitForBalance("0 MOB");
     await button("Get test MOB").click();
     await waitForBalance("100 MOB");
-    await page.getByLabel("Address").fill("ann");
-    await page.getByLabel("Amount in MOB").fill("2.5");
+    await typeInto(page.getByLabel("Address"), "ann");
+    await typeInto(page.getByLabel("Amount in MOB"), "2.5");
     await button("Send").click();
     await page.getByText("No funds have moved").waitFor();
     expect(await page.getByLabel("Address").inputValue()).toBe("ann");
     const recipient = await guide.page.getByLabel("Recipient").inputValue();
-    await page.getByLabel("Address").fill(recipient);
+    await pasteInto(page.getByLabel("Address"), recipient);
     await button("Send").dblclick();
     await page.getByText("The recipient has been paid").waitFor();
     await page.getByText(`2.5 MOB to ${recipient.slice(0, 8)}`).waitFor();
@@ -92,17 +93,17 @@ test.skipIf(chromiumPath === undefined)(
 
     await guide.button("Get test MOB").click();
     await guide.waitForBalance("102.5 MOB");
-    await guide.page.getByLabel("Recipient").fill((await page.textContent("code")) ?? "");
+    await pasteInto(guide.page.getByLabel("Recipient"), (await page.textContent("code")) ?? "");
     await guide.button("Send").dblclick();
     await guide.page.getByText("Status: paid").waitFor();
     // A retry would pay whichever address the field shows.
     expect(await guide.page.getByLabel("Recipient").inputValue()).toBe(await page.textContent("code"));
 
     await page.reload();
-    await page.getByLabel("Password").fill("wrong password");
+    await typeInto(page.getByLabel("Password"), "wrong password");
     await button("Open wallet").click();
     await page.getByText("Incorrect password.").waitFor();
-    await page.getByLabel("Password").fill(PASSWORD);
+    await typeInto(page.getByLabel("Password"), PASSWORD);
     await button("Open wallet").click();
     await waitForBalance("109.9996 MOB");
     await page.getByText("+12.5 MOB").waitFor();

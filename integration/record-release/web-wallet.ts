@@ -2,6 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { findChromium } from "../../scripts/find-program.ts";
 import { launchChromium } from "../../testkit/browser/chromium.ts";
+import { typeInto } from "../../testkit/browser/typing.ts";
 
 /** Creates a wallet with 100 MOB in the web wallet at `url`, and writes its backup and browser storage to a directory. */
 export async function recordWebWallet(url: string, release: string): Promise<void> {
@@ -20,7 +21,7 @@ export async function recordWebWallet(url: string, release: string): Promise<voi
   const password = "released wallet password";
   await page.goto(url);
   for (const label of ["Confirm password", "Password"])
-    await page.getByLabel(label, { exact: true }).fill(password);
+    await typeInto(page.getByLabel(label, { exact: true }), password);
   await page.keyboard.press("Enter");
   await click("Get test MOB");
   await page.getByRole("link", { name: /\+100\sMOB/ }).waitFor();

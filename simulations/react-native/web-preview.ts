@@ -7,6 +7,7 @@ import { join, normalize } from "node:path";
 import type { BrowserContext, Locator, Page } from "playwright-core";
 import { launchChromium } from "../../testkit/browser/chromium.ts";
 import { listTranslated, startTranslator } from "../../testkit/browser/translator.ts";
+import { typeInto } from "../../testkit/browser/typing.ts";
 import { type AppUser, BACKEND_URL, DEVNET_URLS, TIMEOUT_MS } from "../../testkit/react-native/phone.ts";
 
 const FONT = new URL(
@@ -69,7 +70,7 @@ export class WebDevice implements AppUser {
   }
 
   type(label: string, text: string): Promise<void> {
-    return this.page.getByLabel(label, { exact: true }).fill(text);
+    return typeInto(this.page.getByLabel(label, { exact: true }), text);
   }
 
   async see(expected: string | RegExp): Promise<string> {

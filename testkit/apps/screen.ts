@@ -95,11 +95,12 @@ export class Screen {
     return this.#act(query, (selector) => this.#press(selector, "click"));
   }
 
-  fill(query: Query, text: string): Promise<void> {
-    return this.#act(query, (selector) => this.driver.fill(selector, text));
+  /** Replaces the text of a field key by key. */
+  type(query: Query, text: string): Promise<void> {
+    return this.#act(query, (selector) => this.driver.type(selector, text));
   }
 
-  /** Sends a paste event to a field that handles pasting itself. */
+  /** Pastes over the text of a field. It bypasses the clipboard, which all devices in a test would share. */
   paste(query: Query, text: string): Promise<void> {
     return this.#act(query, (selector) => this.driver.evaluate(pasteInPage, { selector, text }));
   }
@@ -208,9 +209,13 @@ function watchPressInPage({
 }
 
 function pasteInPage({ selector, text }: { readonly selector: string; readonly text: string }): void {
+  const field = document.querySelector<HTMLInputElement>(selector)!;
+  field.focus();
+  field.select();
   const clipboardData = new DataTransfer();
   clipboardData.setData("text/plain", text);
   // Firefox ignores the `clipboardData` option of the `ClipboardEvent` constructor.
   const event = Object.assign(new Event("paste", { bubbles: true, cancelable: true }), { clipboardData });
-  document.querySelector(selector)?.dispatchEvent(event);
+  if (field.dispatchEvent(event) && !document.execCommand("insertText", false, text))
+    throw new Error("the field rejected the pasted text");
 }

@@ -102,8 +102,8 @@ export class WalletPage {
 
   /** Chooses a password on the welcome screen, or after entering a recovery phrase. */
   async create(password = PASSWORD): Promise<void> {
-    await this.screen.fill(field(credentialMessages.password), password);
-    await this.screen.fill(field(credentialMessages.confirmPassword), password);
+    await this.screen.type(field(credentialMessages.password), password);
+    await this.screen.type(field(credentialMessages.confirmPassword), password);
     await this.screen.click(SUBMIT);
     await this.screen.find(UNLOCKED);
   }
@@ -122,7 +122,7 @@ export class WalletPage {
 
   /** Types the password without submitting it. */
   enterPassword(password = PASSWORD): Promise<void> {
-    return this.screen.fill(field(credentialMessages.password), password);
+    return this.screen.type(field(credentialMessages.password), password);
   }
 
   async unlock(password = PASSWORD): Promise<void> {
@@ -150,7 +150,7 @@ export class WalletPage {
   /** Restores another account and selects it. */
   async addAccount(name: string, phrase: string): Promise<void> {
     await this.go("/settings/accounts/add");
-    await this.screen.fill(field(accounts.name), name);
+    await this.screen.type(field(accounts.name), name);
     await this.screen.click(button(accounts.restoreAccount));
     await this.#enterPhrase(phrase);
     await this.screen.find(withText(ACCOUNT_SWITCH.css, name));
@@ -181,8 +181,8 @@ export class WalletPage {
   /** Enters a payment without opening its review. */
   async enterPayment(address: string, amount: string): Promise<void> {
     await this.go("/pay");
-    await this.screen.fill(field(pay.to), address);
-    await this.screen.fill(field(amounts.amount), amount);
+    await this.screen.paste(field(pay.to), address);
+    await this.screen.type(field(amounts.amount), amount);
   }
 
   /** Enters a payment and waits for its review. */
@@ -194,7 +194,7 @@ export class WalletPage {
   /** Enters a payment request that has an amount, and waits for its review. */
   async reviewRequest(request: string): Promise<Confirm> {
     await this.go("/pay");
-    await this.screen.fill(field(pay.to), request);
+    await this.screen.paste(field(pay.to), request);
     return this.waitForReview();
   }
 
@@ -244,7 +244,7 @@ export class WalletPage {
 
   async reviewGift(amount: string): Promise<Confirm> {
     await this.go("/gifts/new");
-    await this.screen.fill(field(amounts.amount), amount);
+    await this.screen.type(field(amounts.amount), amount);
     return this.submitForReview();
   }
 
@@ -275,8 +275,8 @@ export class WalletPage {
   /** Offers eUSD in exchange for MOB, and returns the offer's link. The account must hold eUSD. */
   async createOffer(gives: string, wants: string): Promise<string> {
     await this.go("/pay/swap/new");
-    await this.screen.fill(field(swaps.youGive), gives);
-    await this.screen.fill(field(swaps.youReceive), wants);
+    await this.screen.type(field(swaps.youGive), gives);
+    await this.screen.type(field(swaps.youReceive), wants);
     await this.submitForReview();
     await this.confirm();
     return this.#copy({ ...button(swaps.copyLink), within: await this.#expandOffer(gives) });

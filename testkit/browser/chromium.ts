@@ -1,5 +1,6 @@
 import { type Browser, chromium, type Page } from "playwright-core";
 import { callOf, type Driver, type Engine, WINDOW } from "./driver.ts";
+import { typeInto } from "./typing.ts";
 
 /** How long to wait for an element to become operable. The caller then finds the element again and retries. */
 const ATTEMPT_MS = 5_000;
@@ -39,6 +40,6 @@ export function chromiumDriver(page: Page): Driver {
         await page.mouse.up();
       }
     },
-    fill: (selector, text) => page.fill(selector, text, { timeout: ATTEMPT_MS }),
+    type: (selector, text) => typeInto(page.locator(selector), text, ATTEMPT_MS),
   };
 }

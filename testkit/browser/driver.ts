@@ -6,8 +6,8 @@ export interface Driver {
   evaluate<Arg, Result>(script: (arg: Arg) => Result | Promise<Result>, arg: Arg): Promise<Result>;
   /** Presses the mouse button on an element, and releases it when `whilePressed` resolves. */
   press(selector: string, whilePressed?: () => Promise<unknown>): Promise<void>;
-  /** Replaces the text of an input. */
-  fill(selector: string, text: string): Promise<void>;
+  /** Replaces the text of an input key by key. */
+  type(selector: string, text: string): Promise<void>;
 }
 
 /** A running browser. */

@@ -56,7 +56,7 @@ function firefoxDriver(page: Page): Driver {
         await page.mouse.up();
       }
     },
-    async fill(selector, text) {
+    async type(selector, text) {
       await page.bringToFront();
       await page.$eval(selector, (field) => {
         if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) return;

@@ -70,7 +70,7 @@ function seleniumDriver(session: WebDriver): Driver {
         await session.actions().release().perform();
       }
     },
-    async fill(selector, text) {
+    async type(selector, text) {
       const field = await session.findElement(By.css(selector));
       await field.clear();
       await field.sendKeys(text);
