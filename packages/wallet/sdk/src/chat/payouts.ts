@@ -101,7 +101,9 @@ export class Payouts {
 
     requireNotStopped(own, {});
     if (findOutcome(own) !== "unpaid") throw mayStillLand();
-    if (!this.#hasPlainLock(own)) throw mustCancel();
+    // A request's key is derived from its address, so the member's next request would pay again.
+    const isForRequest = own.attempts.some((attempt) => readRequestId(this.#context.account, attempt));
+    if (isForRequest || !hasPlainLock(own)) throw mustCancel();
     return { state: { kind: "unpaid" }, former: own };
   }
 
@@ -133,15 +135,6 @@ export class Payouts {
     return paid && { ...unstored, state: { kind: "paid", ...paid } };
   }
 
-  /** Returns whether every build of a payment conflicts with a chat's payment under the same key, and is not for a request. */
-  #hasPlainLock({ terms, attempts, allAttempts, generation }: PaymentRecord): boolean {
-    // A legacy lock depends on the change subaddress.
-    if ([terms, ...allAttempts].some(({ changeSubaddress }) => changeSubaddress !== undefined)) return false;
-    if (allAttempts.length > 0 && generation === undefined) return false;
-    // A request's key is derived from its address, so the member's next request would pay again.
-    return attempts.every((attempt) => !readRequestId(this.#context.account, attempt));
-  }
-
   #createTerms({ amount }: Payout, address: string): PaymentTerms {
     const { value, tokenId } = amountWithToken(this.#context.network, amount, undefined);
     return { purpose: "pay", tokenId, amount: value, recipients: [readTarget(address).address], detail: "" };
@@ -151,6 +144,19 @@ export class Payouts {
     const { id, outcome, amount, tokenId, fee, txHash } = new Payment(record, this.#context);
     return { id, outcome, amount, tokenId, fee, txHash };
   }
+}
+
+type Build = Pick<PaymentTerms, "changeSubaddress">;
+
+/** Returns whether every build of a payment conflicts with a chat's payment under the same key. */
+export function hasPlainLock({
+  terms,
+  allAttempts,
+  generation,
+}: Pick<PaymentRecord, "generation"> & { terms: Build; allAttempts: readonly Build[] }): boolean {
+  // A legacy lock depends on the change subaddress.
+  if ([terms, ...allAttempts].some(({ changeSubaddress }) => changeSubaddress !== undefined)) return false;
+  return allAttempts.length === 0 || generation !== undefined;
 }
 
 function mayStillLand(): SdkError {
