@@ -1,4 +1,3 @@
-import { describeError } from "@mobilecoin-ts/client";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { type Device, Messenger, MOB } from "./messenger.ts";
 
@@ -193,14 +192,22 @@ test("a future date is no obstacle if the other address has one too, or if it fo
   expect(await review(alice, "current", successor)).toMatchObject({ warning: undefined });
 });
 
-test("a review warns if a slow clock may have dated the current wallet", async () => {
+test("a wallet that a slow clock has dated can be paid once it has read the former address", async () => {
   const messenger = new Messenger();
   const alice = await messenger.join("alice");
   const lost = await share(messenger, "lost", -3_600_000);
-  await withClock(-3_600_000, () => alice.chat.read("lost", lost));
+  await alice.chat.read("lost", lost);
   const current = await share(messenger, "current", -YEAR_MS);
   await expect(review(alice, "current", current)).rejects.toMatchObject(REPLACED);
-  expect(describeError((await review(alice, "lost", lost)).warning)).toContain("may have changed wallets");
-  expect(await review(alice, "both", [...current, ...lost])).toMatchObject({ warning: undefined });
   await expectRemedy(messenger, alice, lost, current);
+});
+
+test("a former address that is loaded much later causes no warning", async () => {
+  const messenger = new Messenger();
+  const alice = await messenger.join("alice");
+  const lost = await share(messenger, "lost", -YEAR_MS);
+  const current = await share(messenger, "current", -3_600_000);
+  await withClock(-3_600_000, () => alice.chat.read("current", current));
+  await alice.chat.read("lost", lost);
+  expect(await review(alice, "current", current)).toMatchObject({ warning: undefined });
 });

@@ -18,7 +18,7 @@ import { toError } from "../flow/external-store.ts";
 import { getCancellations } from "../flow/payment-cancellation.ts";
 import type { BubbleActions } from "./bubbles.ts";
 import type { ConversationMethods } from "./conversation-state.ts";
-import { findDeviceObstacle, hasLateAddress, mayBePaidAlready, type NamedWallets } from "./device-rules.ts";
+import { findDeviceObstacle, mayBePaidAlready, type NamedWallets } from "./device-rules.ts";
 import type { MessageClock } from "./message-clock.ts";
 import type { MessageIndex } from "./message-index.ts";
 import { type Order, type ReviewContext, reviewOrder } from "./review.ts";
@@ -91,14 +91,12 @@ export function createActions(
       payee: await wallet[INTERNALS].chats.readMember(identity, order.to),
       named,
     });
-  const mayBeReplaced = async ({ to }: Order) =>
-    hasLateAddress(facts, to, await wallet[INTERNALS].chats.readMember(identity, to));
   const listAddresses = async (member: string) => {
     const { address, formerAddresses } = await wallet[INTERNALS].chats.readMember(identity, member);
     const loaded = chat.listConversations().flatMap((messages) => messages.listAddresses(member));
     return [...loaded.map(({ party }) => party.code), ...(address ? [address.code] : []), ...formerAddresses];
   };
-  const context = { ...chat, listAddresses, requireOpen, requirePayable, mayBeReplaced, mayBePaidElsewhere };
+  const context = { ...chat, listAddresses, requireOpen, requirePayable, mayBePaidElsewhere };
   const write = async (fields: MessageFields) => {
     chat.closing.throwIfAborted();
     await chat.send(conversation, await wallet[INTERNALS].chats.writeMessage(identity, fields));

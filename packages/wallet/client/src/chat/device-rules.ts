@@ -45,11 +45,6 @@ function mayBeMisdated(
   });
 }
 
-/** Returns whether a member may have shared a newer address with a slow clock, outside this conversation. */
-export function hasLateAddress({ messages }: Facts, member: string, { lateAddress }: MemberFacts): boolean {
-  return lateAddress !== undefined && !hasAddress(messages, member, lateAddress);
-}
-
 function hasAddress(messages: MessageIndex, member: string, code: string): boolean {
   return messages.listAddresses(member).some(({ party }) => party.code === code);
 }

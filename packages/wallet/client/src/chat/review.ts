@@ -31,8 +31,6 @@ export interface ReviewContext {
   readonly requirePayable: (order: Order) => Promise<void>;
   /** Returns whether another of the user's wallets may have paid the order's request. */
   readonly mayBePaidElsewhere: (order: Order) => Promise<boolean>;
-  /** Returns whether the payee may have replaced the order's address, although its message has the latest date. */
-  readonly mayBeReplaced: (order: Order) => Promise<boolean>;
   /** Returns the codes of every address that a member has had, in any conversation. */
   readonly listAddresses: (member: string) => Promise<readonly string[]>;
 }
@@ -53,12 +51,6 @@ const OTHER_WALLET = new SdkError(
   "InvalidPayment",
   "another wallet of this user may have paid this request, or a request that replaced it may have been paid; ask the requester, or check that wallet's history, before you confirm",
   { data: { reason: "replaced", advice: "otherWallet" } },
-);
-
-const OTHER_ADDRESS = new SdkError(
-  "InvalidPayment",
-  "another address of this user has an earlier date, but appeared later; ask them to share their current address in this conversation before you confirm",
-  { data: { reason: "replaced", advice: "otherAddress" } },
 );
 
 /** Resolves to the first state that `isDone` accepts. Rejects if the chat is closed first. */
@@ -192,7 +184,6 @@ export async function reviewOrder(
     return result;
   };
   const warning =
-    ((await context.mayBeReplaced(order)) ? OTHER_ADDRESS : undefined) ??
     ((await context.mayBePaidElsewhere(order)) ? OTHER_WALLET : quotedCall?.warning) ??
     (payments.length + entries.length > 0 ? MAY_REPEAT : undefined);
   return { to, ...quote, warning, isPaid: false, confirm };

@@ -4,7 +4,6 @@
  * only that user's authenticated messages change.
  */
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { wallClock } from "@mobilecoin-ts/runtime";
 import { f, message } from "@mobilecoin-ts/wire";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { isUndated } from "./limits.ts";
@@ -15,8 +14,6 @@ const MEMBER = "chat member";
 
 const MAX_FORMER_ADDRESSES = 8;
 const MAX_WITHDRAWALS = 256;
-/** The time within which an app is expected to load the messages that already exist. */
-const LOADING_MS = 600_000n;
 
 /** An address's code or a request's name, with the latest time at which a message has stated it. */
 interface Dated {
@@ -26,24 +23,18 @@ interface Dated {
 
 interface MemberRecord {
   readonly address: Dated | undefined;
-  /** The time at which this device first read the message of `address`, by its own clock. It never orders addresses. */
-  readonly readAt: bigint;
   readonly formerAddresses: readonly Dated[];
   readonly withdrawals: readonly Dated[];
   /** Whether this is the chat's own user, who has written from another account. */
   readonly hasOtherWallet: boolean;
-  /** See `MemberFacts.lateAddress`. It is empty if there is none. */
-  readonly lateAddress: string;
 }
 
 const dated = message<Dated>("ChatDated", { name: f.string(1), time: f.uint64(2) });
 const codec = message<MemberRecord>("ChatMember", {
   address: f.message(1, dated, { optional: true }),
-  readAt: f.uint64(2),
-  formerAddresses: f.repeated(3, dated),
-  withdrawals: f.repeated(4, dated),
-  hasOtherWallet: f.bool(5),
-  lateAddress: f.string(6),
+  formerAddresses: f.repeated(2, dated),
+  withdrawals: f.repeated(3, dated),
+  hasOtherWallet: f.bool(4),
 });
 
 type Change = (record: MemberRecord) => MemberRecord;
@@ -59,9 +50,8 @@ export class MemberRecords {
 
   /** Records the facts in messages, and writes only the records that change. It never throws. */
   async add(identity: ChatIdentity, messages: readonly ReadMessage[]): Promise<void> {
-    const now = BigInt(Math.floor(wallClock.now()));
     for (const read of messages) {
-      const change = toChange(identity, read, now);
+      const change = toChange(identity, read);
       if (change === undefined) continue;
       const id = nameMember(identity, read.author);
       this.#unsaved.set(id, [...(this.#unsaved.get(id) ?? []), change]);
@@ -75,13 +65,12 @@ export class MemberRecords {
     const id = nameMember(identity, member);
     const changes = this.#unsaved.get(id) ?? [];
     const record = apply(await this.#records.get(MEMBER, id), changes);
-    const { address, formerAddresses, lateAddress, withdrawals, hasOtherWallet } = record;
+    const { address, formerAddresses, withdrawals, hasOtherWallet } = record;
     const former = formerAddresses.find(({ name }) => name !== address?.name);
     return {
       address: address && { code: address.name, time: Number(address.time) },
       formerAddressTime: former && Number(former.time),
       formerAddresses: formerAddresses.map(({ name }) => name),
-      lateAddress: lateAddress || undefined,
       withdrawn: withdrawals.map(({ name }) => name),
       hasOtherWallet,
     };
@@ -111,12 +100,12 @@ function apply(stored: Uint8Array | undefined, changes: readonly Change[]): Memb
 }
 
 /** Returns the effect of a message on its author's record, if it has one. */
-function toChange({ user }: ChatIdentity, read: ReadMessage, now: bigint): Change | undefined {
+function toChange({ user }: ChatIdentity, read: ReadMessage): Change | undefined {
   if (read.kind === "unreadable") return undefined;
   if (read.author === user)
     return read.from.isOwnAccount ? undefined : (record) => ({ ...record, hasOtherWallet: true });
   // An undated profile is passed to every conversation, and would outrank every later message if it were stored.
-  if (read.kind === "address" && !isUndated(read)) return (record) => addAddress(record, read, now);
+  if (read.kind === "address" && !isUndated(read)) return (record) => addAddress(record, read);
   if (read.kind !== "withdraw") return undefined;
   const withdrawal = { name: read.name, time: BigInt(read.time) };
   return (record) => ({
@@ -126,18 +115,16 @@ function toChange({ user }: ChatIdentity, read: ReadMessage, now: bigint): Chang
 }
 
 /** Orders addresses as a conversation does, so that neither this device's clock nor the order of reading decides the latest one. */
-function addAddress(record: MemberRecord, read: AddressMessage, now: bigint): MemberRecord {
-  const { address: current, readAt, formerAddresses } = record;
+function addAddress(record: MemberRecord, read: AddressMessage): MemberRecord {
+  const { address: current, formerAddresses } = record;
   const next = { name: read.from.code, time: BigInt(read.time) };
-  const replaced = { ...record, address: next, readAt: now, lateAddress: "" };
+  const replaced = { ...record, address: next };
   if (current === undefined) return replaced;
   if (current.name === next.name) return next.time > current.time ? replaced : record;
 
   const isDatedLater = next.time === current.time ? next.name > current.name : next.time > current.time;
   const former = keepLatest(formerAddresses, isDatedLater ? current : next, MAX_FORMER_ADDRESSES);
-  if (isDatedLater) return { ...replaced, formerAddresses: former };
-  const isLate = former.includes(next) && now - readAt > LOADING_MS;
-  return { ...record, formerAddresses: former, lateAddress: isLate ? next.name : record.lateAddress };
+  return { ...(isDatedLater ? replaced : record), formerAddresses: former };
 }
 
 function hasItem(items: readonly Dated[], item: Dated): boolean {

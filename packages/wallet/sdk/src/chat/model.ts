@@ -134,8 +134,6 @@ export interface MemberFacts {
   readonly formerAddressTime: number | undefined;
   /** The codes in the user's most recent other address messages. */
   readonly formerAddresses: readonly string[];
-  /** The code in a message that is dated before `address`, but was first read long after it. A slow clock may have dated it. */
-  readonly lateAddress: string | undefined;
   /** The names of the requests that the user has withdrawn. */
   readonly withdrawn: readonly string[];
   /** Whether this is the chat's own user, who has written from another account. */

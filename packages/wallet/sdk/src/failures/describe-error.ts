@@ -232,8 +232,6 @@ function describeReplacement({ data }: SdkError): string | undefined {
   if (data.reason !== "replaced") return undefined;
   if (data.advice === "review")
     return "A later payment has the same recipient and amount. Send this one only if you want to pay both.";
-  if (data.advice === "otherAddress")
-    return "This contact may have changed wallets. Ask them to share their address in this conversation.";
   if (data.advice === "otherWallet")
     return "Another of your wallets may have paid this request, or it may have been replaced. Ask the requester before you confirm.";
   if (data.advice === "mayRepeat")
