@@ -86,6 +86,23 @@ test("a repeated request is named before the review's only question", async () =
   expect(err).toMatch(/already paid 1 MOB for this request[^?]*Send this payment\?[^?]*$/);
 });
 
+test("a link is not paid if it has expired before or during the review", async () => {
+  const request = { address: network.bob, value: MOB, tokenId: 0n, memo: "", paymentId: 7n };
+  const expiresAt = Math.floor(Date.now() / 1000) + 600;
+  const code = encodePrintable({ kind: "paymentRequest", request });
+  const send = `send --from ann --to mob:///b58/${code}?expires=${expiresAt}`;
+  using now = vi.spyOn(Date, "now");
+  const answer = vi.fn(() => {
+    now.mockReturnValue(expiresAt * 1000);
+    return "y";
+  });
+  await expect(run(send, { answer })).rejects.toThrow("link expired");
+  await expect(run(send, { answer })).rejects.toThrow("link expired");
+  expect(answer).toHaveBeenCalledOnce();
+  now.mockRestore();
+  expect(await balance("ann")).toBe("10 MOB");
+});
+
 test("nothing is sent without confirmation, above the confirmed fee, or to a devnet account", async () => {
   const send = "send --from ann --to bob --amount 1";
   await expect(run(send)).rejects.toThrow("needs confirmation");

@@ -5,6 +5,7 @@ import { type ServedApps, serveApps } from "../../testkit/apps/running-apps.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver, launchChromium } from "../../testkit/browser/chromium.ts";
 import { listTranslated, startTranslator } from "../../testkit/browser/translator.ts";
+import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 import { startShop } from "./invoice-guide.ts";
 
 const chromiumPath = findChromium();
@@ -85,6 +86,106 @@ test.skipIf(chromiumPath === undefined)(
       state: "paid",
       received: { value: "2500000000000", token_id: "0" },
     });
+  },
+);
+
+test.skipIf(chromiumPath === undefined)(
+  "two wallets pay an invoice in parts, and each review states only what its wallet knows",
+  async () => {
+    const { invoice } = await startShop(apps.dataDir);
+    await using browser = await launchChromium(chromiumPath ?? "");
+    const openPayer = async () => {
+      const context = await browser.newContext({ permissions: ["clipboard-read", "clipboard-write"] });
+      context.setDefaultTimeout(100_000);
+      const page = await context.newPage();
+      const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+      await wallet.create();
+      await wallet.getTestFunds();
+      const open = async (link: string) => {
+        await wallet.go("/");
+        await wallet.go(link);
+        await wallet.waitForReview();
+      };
+      const paste = async (code: string) => {
+        await wallet.go("/pay");
+        await pasteInto(page.getByRole("textbox", { name: "To", exact: true }), code);
+        await wallet.waitForReview();
+      };
+      const send = async () => {
+        await wallet.confirm();
+        await wallet.waitForStatus("confirmed");
+      };
+      const sendPart = async (amount: string) => {
+        await page.getByRole("link", { name: "Back", exact: true }).click();
+        await page.getByRole("button", { name: "Change amount" }).click();
+        await typeInto(page.getByRole("textbox", { name: "Amount" }), amount);
+        await wallet.submitForReview();
+        await send();
+      };
+      const expectWarning = (text: RegExp) =>
+        expect
+          .poll(
+            async () => (await page.locator(".notice-warning").allInnerTexts()).join().replace(/\s+/g, " "),
+            {
+              timeout: 20_000,
+            },
+          )
+          .toMatch(text);
+      return { page, wallet, open, paste, send, sendPart, expectWarning };
+    };
+    const ann = await openPayer();
+    const bob = await openPayer();
+    const checkout = await browser.newPage({ viewport: { width: 320, height: 640 } });
+    await checkout.goto(invoice.checkout_url);
+    const readRequest = async (due: string) => {
+      await checkout.locator("#amount", { hasText: new RegExp(`^${due}$`) }).waitFor({ state: "attached" });
+      return {
+        link: (await checkout.getByRole("link", { name: "Pay with web wallet" }).getAttribute("href")) ?? "",
+        uri: (await checkout.locator("a.app").getAttribute("href")) ?? "",
+        code: await checkout.locator("#code").innerHTML(),
+      };
+    };
+
+    const original = await readRequest("2.5");
+    await ann.open(original.link);
+    await ann.sendPart("1.25");
+    const half = await readRequest("1.25");
+    for (const link of [half.link, original.link]) {
+      await ann.open(link);
+      await ann.expectWarning(
+        /for this request You sent 1.25 MOB in total.* at most 1.25 MOB is still unpaid/,
+      );
+    }
+    await ann.paste(half.code);
+    await ann.expectWarning(/for this request You sent 1.25 MOB in total\. (Your last|Continue)/);
+
+    await bob.open(half.link);
+    await bob.expectWarning(/^$/);
+    await bob.sendPart("1");
+    const rest = await readRequest("0.25");
+    await bob.open(rest.link);
+    await bob.expectWarning(/You sent 1 MOB in total.* at most 0.25 MOB is still unpaid/);
+    await ann.paste(rest.uri);
+    await ann.expectWarning(/You sent 1.25 MOB in total.* at most 0.25 MOB is still unpaid/);
+    await ann.send();
+    await checkout.getByRole("heading", { name: "Paid", exact: true }).waitFor();
+
+    // The deadline passes while a review is open, and survives a reload. A later one would also lock the idle wallet.
+    const deadline = Math.floor(Date.now() / 1000) + 45;
+    await bob.open(rest.link.replace(/(?<=expires%3D)\d+/, String(deadline)));
+    expect(await bob.page.getByText("This request has expired").count()).toBe(0);
+    await bob.page.clock.setSystemTime(deadline * 1000);
+    await bob.expectWarning(/This request has expired/);
+    await bob.page.reload();
+    await bob.wallet.unlock();
+    await bob.expectWarning(/This request has expired/);
+
+    await ann.open(original.link);
+    await ann.expectWarning(/You sent 1.5 MOB in total.* at most 1 MOB is still unpaid/);
+    await ann.send();
+    await checkout.locator("dt:text-is('Overpaid by') + dd", { hasText: "2.5 MOB" }).waitFor();
+    await ann.open(original.link);
+    await ann.expectWarning(/You already paid this request in full You sent 4 MOB/);
   },
 );
 

@@ -69,6 +69,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "apps/cli/src/commands/attest/attest-tool.ts": 1,
   "apps/cli/src/commands/fog-report-server/command.ts": 1,
   "apps/cli/src/commands/payout/run-payments.ts": 1,
+  "apps/cli/src/commands/send/expired-request.ts": 1,
   "apps/cli/src/server/client-token.ts": 1,
   "packages/devnet/src/fog/devnet-fog.ts": 1,
   "apps/cli/src/server/simulation-options.ts": 2,

@@ -11,6 +11,7 @@ import { useBalanceCheck, useMaxAmount } from "./amount/balance-check.ts";
 import { useOwnTokens } from "./amount/own-tokens.ts";
 import { readAmount } from "./amount/read-amount.ts";
 import { SendAmountField } from "./amount/send-amount-field.tsx";
+import { ExpiryWarning } from "./expiry-warning.tsx";
 import { messages } from "./messages.ts";
 import type { Draft } from "./pay-flow.ts";
 import { PayeeHead } from "./payee-head.tsx";
@@ -49,6 +50,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   return (
     <Page title={payee.isBurn ? messages.burn : messages.send} back="/pay">
       <PayeeHead payee={payee} />
+      <ExpiryWarning payee={payee} />
       <PayeeNotices payee={payee} returnUrl={returnUrl} />
       <RepeatWarning payee={payee} />
       <form

@@ -16,14 +16,12 @@ test("the warning states the total, and whether the request is paid in full", ()
   expect(describe({ pending: paid, remaining: mob(3n) })).toBeUndefined();
   expect(describe({ paid, remaining: mob(0n) })).toMatch(/in full: You sent 3 MOB in total\. Continue/);
   expect(describe({ paid, remaining: mob(2n) })).toMatch(
-    /request: .* 3 MOB in total\. That leaves 2 MOB unpaid/,
+    /request: .* 3 MOB in total\. According to the link, at most 2 MOB is still unpaid/,
   );
   expect(describe({ paid: [...paid, { value: 2n, tokenId: 1n }] })).toMatch(
     /request: You sent 3 MOB \+ 2 eUSD in total\. Continue/,
   );
-  expect(describe({ hasUnknownShare: true, remaining: mob(5n) })).toMatch(
-    /request: A payment to several[^.]*\. Continue/,
-  );
+  expect(describe({ hasUnknownShare: true })).toMatch(/request: A payment to several[^.]*\. Continue/);
 });
 
 test("the warning has a date if the last payment's block has a timestamp", () => {

@@ -15,7 +15,7 @@ export function describeEarlierPayments(
   const sentences: string[] = [];
   if (paid.length > 0) sentences.push(messages.sentInTotal(sent));
   if (hasUnknownShare) sentences.push(messages.sentInBatch);
-  else if (!isPaidInFull && remaining !== undefined)
+  if (!isPaidInFull && remaining !== undefined)
     sentences.push(messages.stillUnpaid(amount(remaining.value, findToken(remaining.tokenId))));
   if (time !== undefined) sentences.push(messages.lastPaidOn(date(time)));
   sentences.push(isPaidInFull ? messages.paidInFullAdvice : messages.alreadyPaidAdvice);

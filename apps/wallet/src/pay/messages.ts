@@ -57,8 +57,11 @@ export const messages = defineMessages("pay", {
   sentInTotal: (amount: string) => `You sent ${amount} in total.`,
   sentInBatch:
     "A payment to several recipients included this request, but its share isn’t known on this device.",
-  stillUnpaid: (amount: string) => `That leaves ${amount} unpaid.`,
+  stillUnpaid: (amount: string) => `According to the link, at most ${amount} is still unpaid.`,
   lastPaidOn: (day: string) => `Your last payment was on ${day}.`,
+  expired: "This request has expired",
+  expiredAdvice: (time: string) =>
+    `The link’s deadline was ${time}. The recipient may not accept a late payment, so ask for a new request.`,
   ownAddress: "This is your own address",
   ownAddressAdvice: "The funds will come back to this account, and you’ll pay the network fee.",
   note: "Note",

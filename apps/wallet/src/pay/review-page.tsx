@@ -8,6 +8,7 @@ import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { PrivacySection } from "../spend/privacy-section.tsx";
 import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
 import type { ShownReview } from "../spend/use-spend-review.ts";
+import { ExpiryWarning } from "./expiry-warning.tsx";
 import { messages } from "./messages.ts";
 import type { Order } from "./pay-flow.ts";
 import { PayeeHead } from "./payee-head.tsx";
@@ -46,6 +47,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
         <FiatValue value={order.amount} tokenId={order.tokenId} />
       </div>
       <PayeeHead payee={order.payee} />
+      {state.is !== "sending" && <ExpiryWarning payee={order.payee} />}
       {requested !== undefined && !isRequestedAmount(order.payee, order.amount, order.tokenId) && (
         <Notice tone="warning" title={messages.amountChanged}>
           {messages.amountChangedAdvice(requested, amount)}

@@ -96,12 +96,12 @@ const priced = {
   rate: { value: 0.0841, currency: "EUR", at: new Date() },
 };
 
-const withPaidRequest = (value: bigint): SampleSessionOptions => ({
+const withPaidRequest = (value: bigint, total?: bigint): SampleSessionOptions => ({
   internals: {
     readRequestTotal: async () => ({
       paid: [{ value, tokenId: 0n }],
       pending: [],
-      remaining: { value: 3n * MOB - value, tokenId: 0n },
+      remaining: total === undefined ? undefined : { value: total - value, tokenId: 0n },
       hasUnknownShare: false,
       lastPaidAt: BigInt(SAMPLE_NOW.getTime()) / 1000n,
     }),
@@ -133,9 +133,16 @@ export const stories = {
   "pay/amount-too-much": () => amount({ typed: "5000", payee: toLongName }),
   "pay/request-amount": () => amount({ payee: toRequest, typed: "3" }, priced),
   "pay/request-amount-changed": () => amount({ payee: toRequest }),
-  "pay/request-paid": () => amount({ payee: toRequest, typed: "3" }, withPaidRequest(3n * MOB)),
+  "pay/request-paid": () => amount({ payee: toRequest, typed: "3" }, withPaidRequest(3n * MOB, 3n * MOB)),
   "pay/request-partly-paid": () =>
-    review(ready, { payee: toRequest, amount: 3n * MOB }, withPaidRequest(MOB)),
+    review(ready, { payee: toRequest, amount: 3n * MOB }, withPaidRequest(7n * MOB, 10n * MOB)),
+  "pay/request-paid-before": () =>
+    review(ready, { payee: toRequest, amount: 3n * MOB }, withPaidRequest(7n * MOB)),
+  "pay/request-expired": () =>
+    review(ready, {
+      payee: { ...toRequest, code: `mob:///b58/${toRequest.code}?expires=1700000000` },
+      amount: 3n * MOB,
+    }),
   "pay/request-review": () => review(ready, { payee: toRequest, amount: 3n * MOB }),
   "pay/request-review-shop": () =>
     review(ready, {

@@ -17,6 +17,7 @@ export { LOCAL_NETWORK } from "./network/local-network-url.ts";
 export { isBlockedByAttestation } from "./network/untrusted-enclave.ts";
 export { findNamedToken, parseAmount } from "./parse-amount.ts";
 export { decideOutcome, readStoredOutcome, type UnknownReason } from "./payments/key-outcome.ts";
+export { addLinkTerms, isLinkExpired, readLinkTerms } from "./payments/link-terms.ts";
 export { checkAction, checkCall, requireCompleteKey, stopAndReject } from "./payments/model/check-call.ts";
 export { isKeyError, readKeyRejection } from "./payments/model/key-errors.ts";
 export { readOutcome } from "./payments/model/outcome.ts";

@@ -1,5 +1,5 @@
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { formatTokenAmount } from "@mobilecoin-ts/sdk";
+import { formatTokenAmount, type OpenWallet } from "@mobilecoin-ts/sdk";
 import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
@@ -40,14 +40,17 @@ export async function warnOfRepeatedRequest(
   const facts = total === undefined ? [] : describeTotal(session, total);
   if (facts.length === 0) return;
   if (needsKeyToRepeat) throw new RepeatError(facts.join("; "));
-  // A key that is pending or in the ledger cannot make another payment.
-  const state = (await wallet.payment(idempotencyKey))?.status.state;
-  if (state === "paid" || state === "underWay" || (await wallet[INTERNALS].hasSyncedLock(idempotencyKey)))
-    return;
+  if (await isRetry(wallet, idempotencyKey)) return;
   terminal.err.write(`warning: ${facts.join("; ")}; this command makes an additional payment\n`);
   if (!isConfirmed || yes || json || running !== undefined || !isInteractive(terminal)) return;
   if (!(await confirm(terminal, "Send another payment for this request?", signal)))
     throw new CliError("the payment was not confirmed", { advice: NOT_SENT });
+}
+
+/** Returns whether a key is pending or in the ledger, so that it cannot make another payment. */
+export async function isRetry(wallet: OpenWallet, idempotencyKey: string): Promise<boolean> {
+  const state = (await wallet.payment(idempotencyKey))?.status.state;
+  return state === "paid" || state === "underWay" || wallet[INTERNALS].hasSyncedLock(idempotencyKey);
 }
 
 function describeTotal({ network }: WalletSession, total: RequestTotal): readonly string[] {
@@ -58,8 +61,7 @@ function describeTotal({ network }: WalletSession, total: RequestTotal): readonl
   if (paid.length > 0) {
     let extent = "";
     if (remaining?.value === 0n) extent = ", so it is paid in full";
-    else if (remaining !== undefined && !hasUnknownShare)
-      extent = `, which leaves ${format([remaining])} unpaid`;
+    else if (remaining !== undefined) extent = `, and at most ${format([remaining])} is still unpaid`;
     facts.push(`this account has already paid ${format(paid)} for this request${extent}`);
   }
   if (hasUnknownShare)

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { PassThrough, Writable } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { addLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
@@ -45,6 +46,14 @@ const invoice = encodePrintable({
   kind: "paymentRequest",
   request: { address: payee, value: MOB, tokenId: 0n, memo: "", paymentId: 7n },
 });
+/** Returns the code and the link with which a checkout requests the rest of 10 MOB. */
+function requestRest(count: bigint, expiresAt = 4_000_000_000) {
+  const request = { address: payee, value: count * MOB, tokenId: 0n, memo: "", paymentId: 7n };
+  const code = encodePrintable({ kind: "paymentRequest", request });
+  return { code, link: addLinkTerms(`mob:///b58/${code}`, 10n * MOB, expiresAt) };
+}
+const sendFrom = (account: string, recipient: string, ...flags: readonly string[]) =>
+  run("send", "--from", account, "--to", recipient, "--yes", ...flags);
 const balance = () => run("account", "balance", "devnet-0");
 
 beforeEach(() => {
@@ -73,6 +82,53 @@ describe("mobilecoin send", () => {
     await pay(...KEY);
     await expect(pay()).rejects.toThrow("already paid 1 MOB for this request");
     expect((await pay("--idempotency-key", "invoice 2")).out).toContain("Paid");
+  });
+
+  test.each([9n, 5n, 3n])(
+    "pays the rest after %i of 10 MOB, and states only what it knows",
+    async (first) => {
+      ledger.fund(payer, [20n * MOB]);
+      await sendFrom("devnet-0", requestRest(first).code, ...KEY);
+      const { code, link } = requestRest(10n - first);
+      const paid = `this account has already paid ${first} MOB for this request`;
+      const rest = `${paid}, and at most ${10n - first} MOB is still unpaid`;
+      await expect(sendFrom("devnet-0", code)).rejects.toMatchObject({ message: paid });
+      removeWalletStores(dataDir);
+      for (const text of [link, requestRest(10n).link])
+        await expect(sendFrom("devnet-0", text)).rejects.toMatchObject({ message: rest });
+      expect(await sendFrom("devnet-0", link, "--idempotency-key", "rest")).toEqual({
+        out: expect.stringContaining(`Paid ${10n - first} MOB`),
+        err: expect.stringContaining(`warning: ${rest};`),
+      });
+      for (const text of [link, requestRest(10n).link])
+        await expect(sendFrom("devnet-0", text)).rejects.toThrow(
+          "10 MOB for this request, so it is paid in full",
+        );
+      await expect(sendFrom("devnet-0", code)).rejects.toThrow(/already paid 10 MOB for this request$/);
+    },
+  );
+
+  test("two accounts pay one request, and each states only its own payments", async () => {
+    ledger.fund(devnetAccount(1).defaultSubaddress, [20n * MOB]);
+    await sendFrom("devnet-0", requestRest(3n).code);
+    expect((await sendFrom("devnet-1", requestRest(5n).link)).err).not.toMatch("warning");
+    const { link } = requestRest(2n);
+    await expect(sendFrom("devnet-0", link)).rejects.toThrow("3 MOB for this request, and at most 2 MOB");
+    await expect(sendFrom("devnet-1", link)).rejects.toThrow("5 MOB for this request, and at most 2 MOB");
+    expect((await sendFrom("devnet-0", link, ...KEY)).out).toContain("Paid 2 MOB");
+  });
+
+  test("an expired link makes no new payment, but its key can be retried", async () => {
+    const { code, link } = requestRest(1n, 1_700_000_000);
+    await expect(sendFrom("devnet-0", link, ...KEY)).rejects.toThrow("expired at 2023-11-14T22:13:20");
+    expect(ledger.proposed).toEqual([]);
+    ledger.fates.push("forgotten");
+    await sendFrom("devnet-0", code, ...KEY, "--no-wait");
+    expect((await sendFrom("devnet-0", link, ...KEY, "--no-wait")).out).toMatch(/^(Submitted|Paid) 1 MOB/);
+    await ledger.propose(ledger.proposed[0]!);
+    expect((await sendFrom("devnet-0", link, ...KEY)).out).toContain("Already paid 1 MOB");
+    removeWalletStores(dataDir);
+    expect((await sendFrom("devnet-0", link, ...KEY)).out).toContain("Already paid 1 MOB");
   });
 
   test("pays once per idempotency key, with or without its store", async () => {
@@ -181,7 +237,7 @@ describe("mobilecoin send", () => {
     });
     expect(await pay()).toEqual({
       out: expect.stringMatching(/^Paid 1 MOB/),
-      err: expect.stringMatching(/^warning: .* already paid 2 MOB for this request, so it is paid in full/),
+      err: expect.stringMatching(/^warning: .* already paid 2 MOB for this request; this command/),
     });
   });
 

@@ -27,6 +27,7 @@ import { parseAmountOption, resolveToken } from "../../wallet/token-option.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
 import { warnOfEarlierPayments } from "./earlier-payments.ts";
+import { requireUnexpiredLink } from "./expired-request.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
 import { warnOfRepeatedRequest } from "./repeated-request.ts";
 import { NOT_SENT, reviewPayment } from "./review-payment.ts";
@@ -114,6 +115,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         await wallet[INTERNALS]
           .checkKeylessRepeat({ to, amount, tokenId, ...request }, { signal })
           .catch(fail);
+      await requireUnexpiredLink(session, options.to, idempotencyKey);
       await warnOfRepeatedRequest(scope, session, order, options);
       let payment: Payment;
       if (amount === "all") {
@@ -121,6 +123,8 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       } else {
         await warnOfEarlierPayments(terminal, session, order, amount);
         const maxFee = await reviewPayment(scope, session, order, amount);
+        // The deadline can pass during a prompt.
+        await requireUnexpiredLink(session, options.to, idempotencyKey);
         await session.approve();
         const limits = { ...call, ...(maxFee !== undefined && { maxFee }) };
         payment = await wallet

@@ -139,8 +139,11 @@ export const pay: Pick<
     sentInTotal: (amount) => `Du hast insgesamt ${amount} gesendet.`,
     sentInBatch:
       "Eine Zahlung an mehrere Empfänger enthielt diese Anfrage, aber ihr Anteil ist auf diesem Gerät nicht bekannt.",
-    stillUnpaid: (amount) => `Der offene Betrag ist ${amount}.`,
+    stillUnpaid: (amount) => `Laut Link beträgt der offene Betrag höchstens ${amount}.`,
     lastPaidOn: (day) => `Deine letzte Zahlung war am ${day}.`,
+    expired: "Diese Anfrage ist abgelaufen",
+    expiredAdvice: (time) =>
+      `Die Frist des Links endete am ${time}. Der Empfänger akzeptiert eine verspätete Zahlung möglicherweise nicht. Bitte ihn um eine neue Anfrage.`,
     ownAddress: "Das ist deine eigene Adresse",
     ownAddressAdvice: "Der Betrag geht wieder auf diesem Konto ein, und du zahlst die Netzwerkgebühr.",
     note: "Notiz",

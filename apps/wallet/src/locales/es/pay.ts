@@ -139,8 +139,11 @@ export const pay: Pick<
     sentInTotal: (amount) => `Enviaste ${amount} en total.`,
     sentInBatch:
       "Un pago a varios destinatarios incluyó esta solicitud, pero su parte no se conoce en este dispositivo.",
-    stillUnpaid: (amount) => `El importe pendiente es de ${amount}.`,
+    stillUnpaid: (amount) => `Según el enlace, el importe pendiente es de ${amount} como máximo.`,
     lastPaidOn: (day) => `Tu último pago fue el ${day}.`,
+    expired: "Esta solicitud venció",
+    expiredAdvice: (time) =>
+      `El plazo del enlace terminó el ${time}. Es posible que el destinatario no acepte un pago tardío, así que pide una nueva solicitud.`,
     ownAddress: "Esta es tu propia dirección",
     ownAddressAdvice: "Los fondos volverán a esta cuenta y pagarás la comisión de red.",
     note: "Nota",

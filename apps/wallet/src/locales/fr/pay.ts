@@ -141,8 +141,11 @@ export const pay: Pick<
     sentInTotal: (amount) => `Vous avez envoyé ${amount} au total.`,
     sentInBatch:
       "Un paiement à plusieurs destinataires incluait cette demande, mais sa part n’est pas connue sur cet appareil.",
-    stillUnpaid: (amount) => `Il reste ${amount} à payer.`,
+    stillUnpaid: (amount) => `D’après le lien, il reste au plus ${amount} à payer.`,
     lastPaidOn: (day) => `Votre dernier paiement date du ${day}.`,
+    expired: "Cette demande a expiré",
+    expiredAdvice: (time) =>
+      `Le lien a expiré le ${time}. Le destinataire peut refuser un paiement tardif. Demandez-lui un nouveau lien.`,
     ownAddress: "Il s’agit de votre propre adresse",
     ownAddressAdvice: "Les fonds reviendront sur ce compte et vous paierez les frais de réseau.",
     note: "Note",

@@ -133,8 +133,11 @@ export const pay: Pick<
     sentInTotal: (amount) => `Você enviou ${amount} no total.`,
     sentInBatch:
       "Um pagamento para vários destinatários incluiu esta cobrança, mas a parte dela não é conhecida neste dispositivo.",
-    stillUnpaid: (amount) => `O valor em aberto é de ${amount}.`,
+    stillUnpaid: (amount) => `Segundo o link, o valor em aberto é de no máximo ${amount}.`,
     lastPaidOn: (day) => `Seu último pagamento foi em ${day}.`,
+    expired: "Esta cobrança expirou",
+    expiredAdvice: (time) =>
+      `O prazo do link terminou em ${time}. O destinatário pode não aceitar um pagamento atrasado, então peça uma nova cobrança.`,
     ownAddress: "Este é o seu próprio endereço",
     ownAddressAdvice: "O dinheiro vai voltar para esta conta, e você vai pagar a taxa de rede.",
     note: "Anotação",

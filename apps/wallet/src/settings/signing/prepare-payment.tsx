@@ -2,6 +2,7 @@ import { Button, Field, language, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useBalanceCheck, useMaxAmount } from "../../pay/amount/balance-check.ts";
 import { readAmount } from "../../pay/amount/read-amount.ts";
+import { ExpiryWarning } from "../../pay/expiry-warning.tsx";
 import { messages as payMessages } from "../../pay/messages.ts";
 import { PayeeHead } from "../../pay/payee-head.tsx";
 import { RepeatWarning } from "../../pay/repeat-warning.tsx";
@@ -95,6 +96,7 @@ export function PreparePayment() {
           onClose={() => setOrder(undefined)}
         >
           <PayeeHead payee={order.payee} />
+          <ExpiryWarning payee={order.payee} />
           <RepeatWarning payee={order.payee} order={order} />
         </SpendSheet>
       )}

@@ -1,6 +1,7 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test } from "vitest";
 import { INTERNALS } from "../internals-key.ts";
+import { addLinkTerms } from "../payments/link-terms.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -23,8 +24,13 @@ beforeEach(async () => {
   payer = await walletOf(payerKey, ledger);
   shop = await walletOf(AccountKey.random(), ledger);
   ledger.fund(payer.address, Array<bigint>(4).fill(9n * MOB));
-  request = shop.paymentRequest({ amount: 3n * MOB, id: ID }).uri;
+  request = createLink(3n, 3n);
 });
+
+/** Returns a link that requests `count` MOB of an original `total`. */
+function createLink(count: bigint, total: bigint): string {
+  return addLinkTerms(shop.paymentRequest({ amount: count * MOB, id: ID }).uri, total * MOB, 1_800_000_000);
+}
 
 const part = (count: bigint, changes: Partial<Payee> = {}): Payee => ({
   to: shop.address,
@@ -66,6 +72,25 @@ test("adds up the parts for each token, and ignores other ids and payees", async
   });
   for (const code of [shop.paymentRequest({ id: 0n }).code, String(shop.address), "alice"])
     expect(await payer[INTERNALS].readRequestTotal(code)).toBeUndefined();
+});
+
+test.each([
+  ["the rest after 9 of 10", 9n, 1n, 1n],
+  ["the rest after 3 of 10", 3n, 7n, 7n],
+  ["the rest after 5 of 10", 5n, 5n, 5n],
+  ["the rest after another account has paid too", 3n, 2n, 2n],
+  ["the original request after a part", 3n, 10n, 7n],
+  ["the original request after the whole", 10n, 10n, 0n],
+  ["an outdated rest after an overpayment", 12n, 7n, 0n],
+])("only the original amount shows the remainder of %s", async (_, sent, requested, rest) => {
+  await pay(part(sent));
+  const { code, uri } = shop.paymentRequest({ amount: requested * MOB, id: ID });
+  for (const wallet of [payer, await restore()]) {
+    const read = (text: string) => wallet[INTERNALS].readRequestTotal(text);
+    expect(await read(createLink(requested, 10n))).toMatchObject({ paid: [mob(sent)], remaining: mob(rest) });
+    for (const text of [code, uri, createLink(requested + 1n, requested), createLink(0n, 10n)])
+      expect(await read(text)).toMatchObject({ paid: [mob(sent)], remaining: undefined });
+  }
 });
 
 test("counts a payment that leaves no change", async () => {
@@ -119,6 +144,5 @@ test("a wallet that is restored over Fog finds the total", async () => {
   await restored.sync();
   expect(await restored[INTERNALS].readRequestTotal(code)).toMatchObject({
     paid: [mob(3n)],
-    remaining: mob(0n),
   });
 });

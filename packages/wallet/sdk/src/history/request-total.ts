@@ -26,7 +26,10 @@ export interface RequestTotal {
   readonly paid: readonly Amount[];
   /** The amounts of this store's payments that may still land, one for each token. */
   readonly pending: readonly Amount[];
-  /** The part of the requested amount that `paid` does not cover. It is undefined if the request has no amount. */
+  /**
+   * The most that is still unpaid. It is an upper bound, because other accounts may have paid too. It is undefined unless
+   * the request's link states the original amount.
+   */
   readonly remaining: Amount | undefined;
   /** Whether `paid` omits the payee's share of a batch, because only another store knows that share. */
   readonly hasUnknownShare: boolean;
@@ -36,6 +39,8 @@ export interface RequestTotal {
 
 interface Query {
   readonly request: PaymentRequest;
+  /** The original amount that the request's link states. */
+  readonly total: bigint | undefined;
   /** The account's outputs whose memos have the request's id, oldest first. */
   readonly outputs: readonly UnverifiedTxOut[];
   /** The idempotency key of a payment that does not count as pending. */
@@ -48,7 +53,7 @@ export async function sumRequestPayments(
   offerLog: OfferLog,
   query: Query,
 ): Promise<RequestTotal> {
-  const { address, value, tokenId } = query.request;
+  const { address } = query.request;
   const pending = listPending(context, query);
   const parts: Amount[] = [];
   let hasUnknownShare = false;
@@ -61,9 +66,20 @@ export async function sumRequestPayments(
     lastPaidAt = output.receivedAt;
   }
   const paid = sumByToken(parts);
-  const covered = paid.find((sum) => sum.tokenId === tokenId)?.value ?? 0n;
-  const remaining = value === 0n ? undefined : { value: covered < value ? value - covered : 0n, tokenId };
+  const remaining = findRemaining(query, paid);
   return { paid, pending: sumByToken(pending), remaining, hasUnknownShare, lastPaidAt };
+}
+
+/**
+ * Returns `RequestTotal.remaining`. A requester may lower the amount under the same id after a payment, so the request's
+ * own amount may or may not exclude `paid`. Only the original amount shows which.
+ */
+function findRemaining({ request, total }: Query, paid: readonly Amount[]): Amount | undefined {
+  const { value, tokenId } = request;
+  if (total === undefined || value === 0n || total < value) return undefined;
+  const covered = paid.find((sum) => sum.tokenId === tokenId)?.value ?? 0n;
+  const uncovered = covered < total ? total - covered : 0n;
+  return { value: uncovered < value ? uncovered : value, tokenId };
 }
 
 /** Returns the amount paid if an output is the change of a payment to `payee` alone, and otherwise 0. */

@@ -2,6 +2,7 @@ import { AccountError, type PaymentRequest, readPrintable } from "@mobilecoin-ts
 import { paymentRequestIdOf, readChangeMemo } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentContext } from "../payments/context.ts";
+import { readLinkTerms } from "../payments/link-terms.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
 import { type RequestTotal, sumRequestPayments } from "./request-total.ts";
 
@@ -30,7 +31,8 @@ export class RequestTotals {
     const request = decodeRequest(code);
     if (request === undefined || request.paymentId === 0n) return undefined;
     const outputs = (await this.#loadIndex()).get(request.paymentId) ?? [];
-    return sumRequestPayments(this.#context, this.#offerLog, { request, outputs, exceptKey });
+    const { total } = readLinkTerms(code);
+    return sumRequestPayments(this.#context, this.#offerLog, { request, total, outputs, exceptKey });
   }
 
   #loadIndex(): Promise<OutputsByRequest> {

@@ -1,4 +1,5 @@
 import { formatAmount, type Token } from "@mobilecoin-ts/sdk";
+import { addLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";
 import { formatMobUri } from "@mobilecoin-ts/wire";
 import { html, raw } from "hono/html";
@@ -119,13 +120,14 @@ function renderTime(seconds: number, language: Language): Html {
   return html`<time datetime="${time.toISOString()}">${inUtc} UTC</time>`;
 }
 
-/** Renders the amount, date and reference of a paid invoice. A block without a timestamp is shown by its index. */
+/** Renders the amount, any excess, the date and the reference of a paid invoice. A block without a timestamp is shown by its index. */
 function renderReceipt(invoice: InvoiceStatus, context: PageContext): Html {
   const { language } = context;
   const text = MESSAGES[language];
-  const { received, reference } = invoice;
+  const { amount, received, reference } = invoice;
   const { receivedAt, blockIndex } = findCompletingDeposit(invoice) ?? {};
   return html`${renderAmount(text.amountPaid, invoice, received, context)}
+    ${received > amount.value && renderAmount(text.excess, invoice, received - amount.value, context)}
     ${receivedAt === undefined ? html`<dt>${text.block}</dt><dd>${blockIndex}</dd>` : html`<dt>${text.paidOn}</dt><dd>${renderTime(Number(receivedAt), language)}</dd>`}
     ${reference !== "" && html`<dt>${text.reference}</dt><dd class="reference"><bdi translate="no">${reference}</bdi></dd>`}`;
 }
@@ -160,7 +162,7 @@ function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
   const text = MESSAGES[language];
   const remaining = invoice.amount.value - invoice.received;
   const code = encodeRequest(invoice, remaining);
-  const link = formatMobUri(code);
+  const link = addLinkTerms(formatMobUri(code), invoice.amount.value, invoice.expiresAt);
   const address = printableAddress(invoice.address);
   // Signal sends only MOB, and an address does not specify a token.
   const addressTitle = invoice.amount.tokenId === MOB_TOKEN_ID ? text.payWithSignal : text.payByAddress;
@@ -169,7 +171,7 @@ function renderRequest(invoice: InvoiceStatus, context: PageContext): Html {
     <button class="scripted" data-copy="${id}" data-done="${text.copied}" aria-describedby="${id}-name" aria-live="polite">${text.copy}</button>
     <code id="${id}" translate="no">${value}</code>
   </div>`;
-  const query = new URLSearchParams({ code });
+  const query = new URLSearchParams({ code: link });
   if (checkoutUrl !== undefined) query.set("return", `${checkoutUrl}/${invoice.id}?lang=${language}`);
   // The query is in the fragment, so the web wallet's server does not receive it. This page stays open to show the result.
   const webLink = walletUrl && new URL(`#/pay?${query}`, walletUrl);

@@ -10,7 +10,7 @@ test("the page shows one invoice as text, and requests the remaining amount unti
   await using shop = await TestShop.open();
   const load = async (path: string) => (await fetch(`${shop.served.checkoutUrl}/${path}`)).text();
   const readRequest = async (id: string) => {
-    const code = /href="mob:\/\/\/b58\/(\w+)"/.exec(await load(id))?.[1];
+    const code = /href="mob:\/\/\/b58\/(\w+)\?/.exec(await load(id))?.[1];
     return code && decodePrintable(code);
   };
   const invoice = await shop.create("a private key name", { reference: `<b id="x">Tom & Jerry's</b>` });
@@ -23,6 +23,10 @@ test("the page shows one invoice as text, and requests the remaining amount unti
   expect(await readRequest(invoice.id)).toMatchObject({ request: { value: 70n } });
   const partlyPaid = await load(invoice.id);
   expect(partlyPaid).not.toContain('class="check"');
+  const code = /id="code" translate="no">(\w+)/.exec(partlyPaid)?.[1];
+  const link = `mob:///b58/${code}?total=100&expires=${EXPIRY}`;
+  expect(partlyPaid).toContain(`href="${link.replace("&", "&amp;")}"`);
+  expect(partlyPaid).toContain(encodeQR(link, "svg", { ecc: "low", border: 4, mask: 0 }));
   expect(partlyPaid).toMatch(/Amount due<\/dt><dd translate="no">0\.000 ?000 ?000 ?07 MOB/);
   const address = /id="address" translate="no">(\w+)/.exec(partlyPaid)?.[1] ?? "";
   expect(decodePrintable(address).kind).toBe("publicAddress");
@@ -35,10 +39,14 @@ test("the page shows one invoice as text, and requests the remaining amount unti
     expect(paid).toMatch(
       new RegExp(`${amountPaid}.*1 MOB.*${paidOn}</dt><dd><time.*${reference}.*&lt;b id=`, "s"),
     );
-    for (const hidden of ["<b ", 'class="qr"']) expect(paid).not.toContain(hidden);
+    for (const hidden of ["<b ", 'class="qr"', `<dt>${MESSAGES[language].excess}`])
+      expect(paid).not.toContain(hidden);
   }
   expect(await load(`${invoice.id}/revision`)).toBe("paid 2");
   expect(await readRequest(invoice.id)).toBeUndefined();
+
+  await shop.pay(invoice, [23n]);
+  expect(await load(invoice.id)).toMatch(/Overpaid by<\/dt><dd translate="no">0\.000 ?000 ?000 ?023 MOB/);
 
   const cancelled = await shop.create("cancelled");
   await shop.call("/invoices/cancel", { id: cancelled.id });
@@ -89,9 +97,8 @@ test("the page names the shop, links to it and to the web wallet, and uses the p
   expect(page).toContain("Tea &amp; &lt;Cake&gt;");
   expect(page).toContain('href="https://shop.invalid/?a=&quot;&amp;b"');
   const back = encodeURIComponent(`${invoice.checkout_url}?lang=pt`);
-  expect(page).toContain(
-    `href="https://wallet.invalid/app/#/pay?code=${invoice.payment_request}&amp;return=${back}"`,
-  );
+  const link = encodeURIComponent(`${invoice.link}?total=100&expires=${EXPIRY}`);
+  expect(page).toContain(`href="https://wallet.invalid/app/#/pay?code=${link}&amp;return=${back}"`);
   expect(await load("?lang=de", "fr")).toContain('<html lang="de">');
   expect(await load("?lang=constructor", "*")).toContain('<html lang="en">');
   const font = await fetch(`${shop.served.checkoutUrl}/${/url\((.+?)\)/.exec(page)?.[1]}`, {
