@@ -64,6 +64,22 @@ describe("restoring and protecting the web wallet", () => {
     await expect.poll(listStores).toEqual([]);
   });
 
+  test("rejects a gift reminder that is mistyped or in the past", async () => {
+    await navigate(page, "/gifts/new");
+    const reminder = page.getByLabel("Remind me if unclaimed by");
+    for (const [day, error] of [
+      ["0027-12-25", "Enter a date with a four-digit year"],
+      ["2020-12-25", "Choose today or a later date"],
+      ["20261-12-25", "Enter a date with a four-digit year"],
+    ] as const) {
+      await reminder.fill(day);
+      await page.getByText(error).waitFor();
+    }
+    await reminder.fill("2999-12-25");
+    await expect.poll(() => reminder.getAttribute("aria-invalid")).toBeNull();
+    await navigate(page, "/settings/lock");
+  });
+
   test("requires the password to weaken security settings", async () => {
     const toggle = page.getByLabel("Require password for large payments");
     const autoLock = page.getByLabel("Lock when inactive for");
@@ -178,7 +194,7 @@ describe("restoring and protecting the web wallet", () => {
       if (await field.isVisible()) await typeInto(field, word);
     }
     await button(other, "Verify").click();
-    await button(other, "Done").click();
+    await other.getByText("Enter your password to remove this account.").waitFor();
     await enterPassword(other);
     await page.getByText("“Savings” was removed from this wallet").waitFor();
     await expect.poll(() => new URL(page.url()).hash).toBe("#/");

@@ -13,16 +13,30 @@ export interface PhraseQuizProps {
   readonly onDone: () => void;
   /** Called if the user has lost their copy of the phrase, in order to show it again. */
   readonly onLost: () => void;
+  /** Whether another step follows, so that correct answers call `onDone` immediately. */
+  readonly hasNextStep?: boolean;
   readonly positions?: readonly number[];
 }
 
 /** Asks for three words, so that a lost recovery phrase is noticed while the funds are still accessible. */
-export function PhraseQuiz({ account, check, onDone, onLost, positions: fixedPositions }: PhraseQuizProps) {
+export function PhraseQuiz({
+  account,
+  check,
+  onDone,
+  onLost,
+  hasNextStep,
+  positions: fixedPositions,
+}: PhraseQuizProps) {
   const [positions] = useState(fixedPositions ?? quizPositions(account.wordCount));
   const [answers, setAnswers] = useState<ReadonlyMap<number, string>>(new Map());
   const [result, setResult] = useState<boolean | undefined>();
   const { isBusy, run, error } = useTask();
   if (result) return <QuizDone account={account} onDone={onDone} />;
+  const verify = async () => {
+    const isCorrect = await check(answers);
+    if (isCorrect && hasNextStep) onDone();
+    else setResult(isCorrect);
+  };
   const isComplete = positions.every((position) => (answers.get(position) ?? "").trim() !== "");
   const labelOf = account.wordCount === 16 ? messages.groupLabel : messages.wordLabel;
   return (
@@ -30,7 +44,7 @@ export function PhraseQuiz({ account, check, onDone, onLost, positions: fixedPos
       class="credentials-form"
       onSubmit={(event) => {
         event.preventDefault();
-        if (isComplete) void run(async () => setResult(await check(answers)));
+        if (isComplete) void run(verify);
       }}
     >
       <p>{messages.quizText}</p>

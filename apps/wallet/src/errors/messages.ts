@@ -27,6 +27,13 @@ export const messages = defineMessages("errors", {
       "This browser isn’t letting the wallet store data. Allow site data for this page, or use a window that isn’t private.",
     WorkerUnavailable: "The wallet couldn’t start. Reload the page or update your browser.",
   },
+  partFailed: {
+    gifts: "Couldn’t open your gifts",
+    requests: "Couldn’t open your payment requests",
+    archive: "Couldn’t open your payments from before the resync",
+    scans: "Couldn’t check whether you need a recovery scan",
+  },
+  tryAgain: "Try again",
   notTextFile: "This file can’t be read as text. Choose another file, or save it with UTF-8 encoding.",
   unexpectedError: "Something went wrong. Try again.",
 });

@@ -15,6 +15,7 @@ import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
 import { useSpendReview } from "../spend/use-spend-review.ts";
 import { estimateDuration } from "./block-time.ts";
 import { CancelPayment } from "./cancel-payment.tsx";
+import { explainFailure } from "./explain-failure.ts";
 import { messages } from "./messages.ts";
 import "./payment-status.css";
 
@@ -151,7 +152,7 @@ function detailOf(payment: PagePayment, status: Status): string | undefined {
     case "confirmed":
       return journal.state === "paid" ? messages.confirmedIn(number(journal.blockIndex)) : undefined;
     case "failed":
-      return journal.state === "void" ? messages.failures[journal.reason] : undefined;
+      return explainFailure(payment);
     case "canceled":
       return isCancelled || cancellation ? messages.details.canceled : messages.failures.discarded;
     case "stopped":

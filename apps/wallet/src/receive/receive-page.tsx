@@ -1,5 +1,6 @@
-import { Empty, go, LinkButton, Page, route, toast, Waiting } from "@mobilecoin-ts/ui";
+import { Empty, go, LinkButton, Page, route, toast } from "@mobilecoin-ts/ui";
 import { useAccount, useWholeHistory } from "../session/index.ts";
+import { PartPlaceholder } from "../session/part-placeholder.tsx";
 import type { StoredRequest } from "../vault/records/request-records.ts";
 import { AddressPage } from "./address-page.tsx";
 import { messages } from "./messages.ts";
@@ -16,7 +17,8 @@ export function ReceivePage() {
   // A request's state depends on all of its payments.
   const isKnown = useWholeHistory(saved.length > 0).historyState === "complete";
   if (part === undefined) return <AddressPage requests={isKnown ? saved : []} />;
-  if (requests === undefined) return <Waiting />;
+  if (requests === undefined)
+    return <PartPlaceholder part="requests" title={messages.title} back="/receive" />;
   if (part === "new") return <NewRequest requests={requests} />;
   return <SavedRequest requests={requests} id={part} />;
 }

@@ -29,7 +29,7 @@ const ENTRY_DELAY_MS = 1_000;
 /** The delay before a higher count is stored. Every sync raises one, and an idle wallet should rarely write. */
 const COUNT_DELAY_MS = 15 * 60_000;
 
-const disclosuresShape: Shape<readonly Disclosure[]> = list(
+export const disclosuresShape: Shape<readonly Disclosure[]> = list(
   struct<Disclosure>({
     at: ["at", moment],
     action: [

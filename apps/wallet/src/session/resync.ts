@@ -18,7 +18,7 @@ interface ArchivedPayment {
   readonly to: readonly string[];
 }
 
-const archiveShape = list(
+export const archiveShape = list(
   struct<ArchivedPayment>({
     id: ["id", text],
     createdAt: ["created_at", moment],

@@ -21,7 +21,7 @@ const DEFAULTS: SettingValues = {
   rates: undefined,
 };
 
-const settingsShape: Shape<SettingValues> = struct<SettingValues>({
+export const settingsShape: Shape<SettingValues> = struct<SettingValues>({
   lockAfterMinutes: ["lock_after_minutes", withDefault(u32, () => DEFAULTS.lockAfterMinutes)],
   passwordThreshold: ["ask_again_from", optional(u64)],
   hidesBalances: ["hides_balances", withDefault(bool, () => DEFAULTS.hidesBalances)],

@@ -33,6 +33,7 @@ export const messages = defineMessages("settings", {
   },
   privacyDetail: "See what servers and recipients can learn",
   ratesOff: "Show amounts in dollars, euros and more",
+  ratesUnfinished: (host: string) => `Finish setting up prices from ${host}`,
   ratesFrom: (currency: string, host: string) => `${currency}, with prices from ${host}`,
   themes: { system: "System theme", light: "Light theme", dark: "Dark theme" },
   installDetail: "Add the wallet to your home screen",

@@ -14,6 +14,7 @@ import {
 import { NotificationsRow } from "../notifications/notification-settings.tsx";
 import { readDeviceStatus } from "../session/device-status.ts";
 import { useSession } from "../session/index.ts";
+import { describeRates } from "./describe-rates.ts";
 import { messages as deviceMessages } from "./devices/messages.ts";
 import { installState } from "./install/install-state.ts";
 import { messages } from "./messages.ts";
@@ -70,15 +71,7 @@ export function Overview() {
       <Later frames={2}>
         <Section title={messages.appSection}>
           <List>
-            <Entry
-              name="rates"
-              icon="token"
-              detail={
-                rates === undefined
-                  ? messages.ratesOff
-                  : messages.ratesFrom(rates.currency, new URL(rates.url).host)
-              }
-            />
+            <Entry name="rates" icon="token" detail={describeRates(rates)} />
             <NotificationsRow />
             <Entry
               name="look"

@@ -27,7 +27,7 @@ import { LockPage } from "./lock/lock-page.tsx";
 import { NetworkView } from "./network/network-page.tsx";
 import { Overview } from "./overview.tsx";
 import { PrivacyPage } from "./privacy/privacy-page.tsx";
-import { SigningPage } from "./signing/signing-page.tsx";
+import { OldGiftNotice, SigningPage } from "./signing/signing-page.tsx";
 import { VerificationPage } from "./verification/verification-page.tsx";
 import "./settings.css";
 
@@ -86,6 +86,9 @@ export const stories = {
     view: { madeElsewhere: elsewhere },
     settings: { lockAfterMinutes: 0, hidesBalances: true, rates },
   }),
+  "settings/overview-unfinished-prices": story(<Overview />, {
+    settings: { rates: { url: "https://rates.example/v1/mob", path: [], currency: "" } },
+  }),
   "settings/accounts": story(<AllAccounts />),
   "settings/account": story(<AccountPage account={savings} />),
   "settings/account-add": story(<AddAccount />),
@@ -109,6 +112,11 @@ export const stories = {
   "settings/devices": story(<DevicesPage />, { view: { madeElsewhere: elsewhere } }),
   "settings/devices-none": story(<DevicesPage />),
   "settings/signing": story(<SigningPage />),
+  "settings/signing-old-gift": () => (
+    <Page title="Offline signing">
+      <OldGiftNotice onDownload={() => {}} />
+    </Page>
+  ),
   "settings/signing-view-only": story(<SigningPage />, {
     accounts: [{ ...savings, wordCount: 0, isWatched: true }],
     view: {

@@ -2,10 +2,12 @@ import { Button, Empty, Later, LinkButton, Nav, Page, route, Waiting } from "@mo
 import { type ComponentType, createElement } from "preact";
 import { useEffect, useErrorBoundary, useState } from "preact/hooks";
 import { PaymentNotifications } from "../notifications/payment-notifications.tsx";
+import { partFailures } from "../session/account-parts.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { StorageWarning } from "../start/storage-warning.tsx";
 import { messages } from "./messages.ts";
 import { loadAllPages, loadedPage, loadPage } from "./pages.ts";
+import { PartFailures } from "./part-failures.tsx";
 import { RemovedAccountGuard } from "./removed-account-notice.tsx";
 
 /** Renders the navigation for the five sections, and the current page. */
@@ -40,6 +42,7 @@ export function Frame() {
       />
       <StorageWarning vault={session.vault} hasSession />
       <RemovedAccountGuard />
+      <PartFailures failures={partFailures.value} />
       <PaymentNotifications />
       <Later>
         <LazyPage key={name} name={name} />

@@ -1,9 +1,11 @@
 import { mainnet, testnet } from "@mobilecoin-ts/sdk";
+import { Page } from "@mobilecoin-ts/ui";
 import { SessionProvider } from "../session/index.ts";
 import { sampleSession } from "../session/testing/sample-session.ts";
 import { Overview } from "../settings/overview.tsx";
 import { VaultError } from "../vault/error.ts";
 import { NetworkBadge } from "./network-badge.tsx";
+import { PartFailures } from "./part-failures.tsx";
 import { RemovedAccountNotice } from "./removed-account-notice.tsx";
 import {
   BrowserProblemPage,
@@ -13,6 +15,16 @@ import {
 } from "./startup-pages.tsx";
 
 export const stories = {
+  "shell/part-failed": () => (
+    <>
+      <PartFailures
+        failures={[{ part: "gifts", error: new VaultError("Damaged", "damaged record"), retry: () => {} }]}
+      />
+      <Page title="Gifts" back="/">
+        {null}
+      </Page>
+    </>
+  ),
   "shell/badge": () => (
     <SessionProvider value={sampleSession({ network: testnet })}>
       <NetworkBadge network={testnet} />

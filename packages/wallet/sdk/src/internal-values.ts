@@ -23,4 +23,5 @@ export { isKeyError, readKeyRejection } from "./payments/model/key-errors.ts";
 export { readOutcome } from "./payments/model/outcome.ts";
 export { createIdempotencyKey, findKeyProblem } from "./payments/model/random-key.ts";
 export { RunningCalls } from "./payments/submit/running-calls.ts";
+export { GIFT_WARNINGS } from "./signing/gift-warnings.ts";
 export { findToken, findUnit, getDefaultUnit, type TokenSource } from "./tokens.ts";

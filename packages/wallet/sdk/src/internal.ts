@@ -35,5 +35,5 @@ export {
   planSplits,
 } from "./payments/plan/output-planner.ts";
 export { fetchRings, stateForRings } from "./payments/plan/rings.ts";
+export { GIFT_WARNINGS } from "./signing/gift-warnings.ts";
 export { localSigner } from "./signing/transaction-signer.ts";
-export { GIFT_WARNINGS } from "./signing/view-keys.ts";

@@ -24,7 +24,7 @@ export const messages = defineMessages("errors/transfers", {
     outdated: "This version of the wallet is out of date. Reload the page to update.",
     storage: "The wallet can’t save data in this browser. Free up some space and try again.",
     tooYoung: "This network doesn’t have enough transactions yet to keep yours private. Try again later.",
-    giftClaimed: "This gift has already been claimed.",
+    giftClaimed: "This gift was already claimed or canceled.",
     giftCancelled: "This gift was canceled.",
     giftPending: "This gift isn’t confirmed yet. Try again in a minute.",
     giftInvalid: "This gift code is invalid or incomplete. Ask the sender to share it again.",

@@ -5,7 +5,7 @@ import { perAccount } from "../../session/per-account.ts";
 import { openPaymentArchive } from "../../session/resync.ts";
 import { messages } from "../messages.ts";
 
-const useArchive = perAccount(({ vault, network }, { id }) =>
+const useArchive = perAccount("archive", ({ vault, network }, { id }) =>
   openPaymentArchive(vault, `${id} ${network.chainId}`),
 );
 

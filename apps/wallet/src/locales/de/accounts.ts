@@ -54,6 +54,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     openPayments: "Laufende Zahlungen können noch bestätigt werden",
     openPaymentsText:
       "Wenn du dieses Konto entfernst, werden seine Zahlungen nicht abgebrochen. Prüfe vorher ihren Status, damit du nicht doppelt zahlst.",
+    removePassword: "Gib dein Passwort ein, um dieses Konto zu entfernen.",
     removeLastText: "Das ist dein einziges Konto. Um es zu entfernen, lösche die Wallet.",
 
     addText:
@@ -61,6 +62,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     addNameHint: "Zum Beispiel „Sparen“ oder „Miete“. Nur du siehst diesen Namen.",
     createAccount: "Konto erstellen",
     restoreAccount: "Konto wiederherstellen",
+    importBackupName: (name) =>
+      `Fügt das Backup ein Konto hinzu, erhält es den Namen „${name}“. Mehrere Konten behalten ihre Namen.`,
     importBackupText:
       "Gib das Passwort für dieses Backup ein. Konten und Daten, die in dieser Wallet noch fehlen, werden hinzugefügt. Deine Einstellungen bleiben unverändert.",
 

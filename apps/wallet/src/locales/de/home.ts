@@ -504,7 +504,7 @@ export const home: Pick<
   "settings/privacy": {
     title: "Datenschutzprotokoll",
     intro:
-      "Hier siehst du, was Server und andere Personen erfahren können, wenn du die Wallet nutzt. Das Protokoll ist verschlüsselt und wird nur in diesem Browser gespeichert.",
+      "Hier siehst du, was Server und andere Personen erfahren können, wenn du die Wallet nutzt. Das Protokoll ist verschlüsselt und wird in diesem Browser und in deinen heruntergeladenen Backups gespeichert.",
     simulated: "Dies ist ein Entwicklungsnetzwerk",
     simulatedDetail:
       "Es hat keine sicheren Enklaven. Der Betreiber kann daher alle Anfragen deiner Wallet mitlesen.",
@@ -512,7 +512,7 @@ export const home: Pick<
     clear: "Protokoll löschen",
     clearTitle: "Protokoll löschen?",
     clearDetail:
-      "Das Protokoll wird aus diesem Browser gelöscht. Was andere bereits erfahren haben, ändert sich dadurch nicht.",
+      "Das Protokoll wird aus diesem Browser gelöscht, aber nicht aus vorhandenen Backups. Was andere bereits erfahren haben, ändert sich dadurch nicht.",
     cancel: "Abbrechen",
     roles: {
       fog: (host) => `Fog (${host})`,

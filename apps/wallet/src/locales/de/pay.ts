@@ -42,7 +42,7 @@ export const pay: Pick<
         "Die Wallet kann in diesem Browser keine Daten speichern. Gib Speicherplatz frei und versuche es erneut.",
       tooYoung:
         "In diesem Netzwerk gibt es noch zu wenige Transaktionen, um deine privat zu halten. Versuche es später erneut.",
-      giftClaimed: "Dieses Geschenk wurde bereits eingelöst.",
+      giftClaimed: "Dieses Geschenk wurde bereits eingelöst oder storniert.",
       giftCancelled: "Dieses Geschenk wurde storniert.",
       giftPending: "Dieses Geschenk ist noch nicht bestätigt. Versuche es in einer Minute erneut.",
       giftInvalid:
@@ -255,6 +255,10 @@ export const pay: Pick<
     remindOn: "Erinnern, falls nicht eingelöst bis",
     remindHint:
       "Geschenke verfallen nicht. Du kannst ein Geschenk stornieren, solange es nicht eingelöst ist.",
+    remindProblems: {
+      invalid: "Gib ein Datum mit vierstelliger Jahreszahl ein",
+      past: "Wähle heute oder ein späteres Datum",
+    },
     supportedWallets:
       "Das Geschenk wird im Browser eingelöst. Die meisten Wallets für Android, iOS und Desktop können es nicht einlösen.",
     showLink: "Geschenklink anzeigen",
@@ -586,6 +590,10 @@ export const pay: Pick<
     oldGiftsTitle: "Ältere Geschenklinks können dein Guthaben gefährden",
     oldGiftsText:
       "Falls dieses Konto je in Version 0.11 oder früher oder in einer anderen App ein Geschenk erstellt hat, kann jeder mit dieser Datei und dem Geschenklink, auch einem bereits benutzten, dein gesamtes Guthaben stehlen. Übertrage dein Guthaben in diesem Fall zuerst auf ein neues Konto.",
+    oldGiftFoundTitle: "Dieses Konto hat einen älteren Geschenklink",
+    oldGiftFoundText:
+      "Wer diesen Link, auch wenn er schon benutzt wurde, und diese Datei hat, kann dein gesamtes Guthaben stehlen. Übertrage dein Guthaben auf ein neues Konto, bevor du die Datei weitergibst.",
+    downloadAnyway: "Trotzdem herunterladen",
     exportKeysReason: "Der View-Key gewährt dauerhaft Einblick in die Zahlungseingänge dieses Kontos.",
     downloadKeys: "View-Key herunterladen",
 

@@ -59,6 +59,7 @@ export const settings: Pick<
     },
     privacyDetail: "Was Server und Empfänger erfahren können",
     ratesOff: "Beträge in Euro, Dollar und anderen Währungen anzeigen",
+    ratesUnfinished: (host) => `Einrichtung der Kurse von ${host} abschließen`,
     ratesFrom: (currency, host) => `${currency}, mit Kursen von ${host}`,
     themes: { system: "Systemdesign", light: "Helles Design", dark: "Dunkles Design" },
     installDetail: "Wallet zum Startbildschirm hinzufügen",

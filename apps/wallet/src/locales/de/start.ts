@@ -135,6 +135,13 @@ export const start: Pick<
       WorkerUnavailable:
         "Die Wallet konnte nicht gestartet werden. Lade die Seite neu oder aktualisiere deinen Browser.",
     },
+    partFailed: {
+      gifts: "Deine Geschenke konnten nicht geöffnet werden",
+      requests: "Deine Zahlungsanforderungen konnten nicht geöffnet werden",
+      archive: "Deine Zahlungen von vor der Neusynchronisierung konnten nicht geöffnet werden",
+      scans: "Es konnte nicht geprüft werden, ob ein Wiederherstellungsscan nötig ist",
+    },
+    tryAgain: "Erneut versuchen",
     notTextFile:
       "Diese Datei lässt sich nicht als Text lesen. Wähle eine andere Datei oder speichere sie mit der Codierung UTF-8.",
     unexpectedError: "Etwas ist schiefgelaufen. Versuche es erneut.",

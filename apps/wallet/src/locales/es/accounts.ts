@@ -52,6 +52,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     openPayments: "Los pagos en curso aún pueden confirmarse",
     openPaymentsText:
       "Eliminar esta cuenta no cancela sus pagos. Revisa su estado antes de eliminarla para no pagar dos veces.",
+    removePassword: "Escribe tu contraseña para quitar esta cuenta.",
     removeLastText: "Esta es tu única cuenta. Para eliminarla, borra la billetera.",
 
     addText:
@@ -59,6 +60,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     addNameHint: "Por ejemplo, Ahorros o Alquiler. Solo tú puedes ver este nombre.",
     createAccount: "Crear cuenta",
     restoreAccount: "Restaurar una cuenta",
+    importBackupName: (name) =>
+      `Si la copia agrega una cuenta, se llamará «${name}». Si agrega varias, conservarán sus nombres.`,
     importBackupText:
       "Escribe la contraseña de esta copia de seguridad. Se agregarán las cuentas y los datos que aún no estén en esta billetera. Tus ajustes no cambiarán.",
 

@@ -490,14 +490,15 @@ export const home: Pick<
   "settings/privacy": {
     title: "Registro de privacidad",
     intro:
-      "Consulta qué pueden saber los servidores y otras personas cuando usas la billetera. Este registro está cifrado y solo se guarda en este navegador.",
+      "Consulta qué pueden saber los servidores y otras personas cuando usas la billetera. Este registro está cifrado y se guarda en este navegador y en las copias de seguridad que descargues.",
     simulated: "Esta es una red de desarrollo",
     simulatedDetail:
       "No tiene enclaves seguros, así que su operador puede leer todas las solicitudes de tu billetera.",
     empty: "Aún no se ha registrado nada.",
     clear: "Borrar registro",
     clearTitle: "¿Borrar el registro de privacidad?",
-    clearDetail: "El registro se eliminará de este navegador. Esto no cambia lo que otros ya saben.",
+    clearDetail:
+      "El registro se elimina de este navegador, pero no de las copias de seguridad existentes. Esto no cambia lo que otros ya saben.",
     cancel: "Cancelar",
     roles: {
       fog: (host) => `Fog en ${host}`,

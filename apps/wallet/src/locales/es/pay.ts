@@ -43,7 +43,7 @@ export const pay: Pick<
       storage: "La billetera no puede guardar datos en este navegador. Libera espacio e inténtalo de nuevo.",
       tooYoung:
         "Esta red aún no tiene suficientes transacciones para proteger la privacidad de la tuya. Inténtalo más tarde.",
-      giftClaimed: "Este regalo ya se canjeó.",
+      giftClaimed: "Este regalo ya se canjeó o se canceló.",
       giftCancelled: "Este regalo se canceló.",
       giftPending: "Este regalo aún no está confirmado. Inténtalo de nuevo en un minuto.",
       giftInvalid:
@@ -256,6 +256,10 @@ export const pay: Pick<
     noteTooLong: "Acorta la nota a unos 50 caracteres o menos",
     remindOn: "Avisarme si sigue sin canjear el",
     remindHint: "Los regalos no vencen. Puedes cancelar un regalo mientras no se haya canjeado.",
+    remindProblems: {
+      invalid: "Escribe una fecha con un año de cuatro dígitos",
+      past: "Elige hoy o una fecha posterior",
+    },
     supportedWallets:
       "El destinatario canjea el regalo en un navegador. La mayoría de las apps para Android, iOS y escritorio no pueden canjearlo.",
     showLink: "Mostrar enlace de regalo",
@@ -571,6 +575,10 @@ export const pay: Pick<
     oldGiftsTitle: "Los enlaces de regalo antiguos pueden poner en riesgo tus fondos",
     oldGiftsText:
       "Si esta cuenta creó alguna vez un regalo en la versión 0.11 o anterior, o en otra aplicación, cualquiera que tenga este archivo y ese enlace de regalo, aunque ya esté usado, puede llevarse todos tus fondos. En ese caso, mueve primero tus fondos a una cuenta nueva.",
+    oldGiftFoundTitle: "Esta cuenta tiene un enlace de regalo antiguo",
+    oldGiftFoundText:
+      "Cualquiera que tenga este archivo y ese enlace, aunque ya esté usado, puede llevarse todos tus fondos. Mueve tus fondos a una cuenta nueva antes de compartir el archivo.",
+    downloadAnyway: "Descargar de todos modos",
     exportKeysReason:
       "La clave de visualización permite ver de forma permanente los pagos que recibe esta cuenta.",
     downloadKeys: "Descargar clave",

@@ -60,6 +60,7 @@ export const settings: Pick<
     },
     privacyDetail: "Consulta qué pueden saber los servidores y los destinatarios",
     ratesOff: "Muestra importes en dólares, euros y otras monedas",
+    ratesUnfinished: (host) => `Termina de configurar los precios de ${host}`,
     ratesFrom: (currency, host) => `${currency}, con precios de ${host}`,
     themes: { system: "Tema del sistema", light: "Tema claro", dark: "Tema oscuro" },
     installDetail: "Agrega la billetera a tu pantalla de inicio",

@@ -136,6 +136,13 @@ export const start: Pick<
       WorkerUnavailable:
         "No se pudo iniciar la billetera. Vuelve a cargar la página o actualiza tu navegador.",
     },
+    partFailed: {
+      gifts: "No se pudieron abrir tus regalos",
+      requests: "No se pudieron abrir tus solicitudes de pago",
+      archive: "No se pudieron abrir tus pagos anteriores a la resincronización",
+      scans: "No se pudo comprobar si necesitas un escaneo de recuperación",
+    },
+    tryAgain: "Reintentar",
     notTextFile:
       "Este archivo no se puede leer como texto. Elige otro archivo o guárdalo con codificación UTF-8.",
     unexpectedError: "Algo salió mal. Inténtalo de nuevo.",

@@ -53,6 +53,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     openPayments: "Les paiements en cours peuvent encore être confirmés",
     openPaymentsText:
       "Retirer ce compte n’annule pas ses paiements. Vérifiez leur état avant de le retirer pour ne pas payer deux fois.",
+    removePassword: "Saisissez votre mot de passe pour supprimer ce compte.",
     removeLastText: "C’est votre seul compte. Pour le retirer, effacez le portefeuille.",
 
     addText:
@@ -60,6 +61,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     addNameHint: "Par exemple, Épargne ou Loyer. Ce nom n’est visible que par vous.",
     createAccount: "Créer un compte",
     restoreAccount: "Restaurer un compte",
+    importBackupName: (name) =>
+      `Si la sauvegarde ajoute un seul compte, il s’appellera «\u00a0${name}\u00a0». Si elle en ajoute plusieurs, ils garderont leur nom.`,
     importBackupText:
       "Saisissez le mot de passe de cette sauvegarde. Les comptes et les données qui ne figurent pas encore dans ce portefeuille y seront ajoutés. Vos réglages ne changeront pas.",
 

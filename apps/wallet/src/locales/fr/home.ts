@@ -516,7 +516,7 @@ export const home: Pick<
   "settings/privacy": {
     title: "Journal de confidentialité",
     intro:
-      "Découvrez ce que les serveurs et d’autres personnes peuvent savoir lorsque vous utilisez le portefeuille. Ce journal est chiffré et stocké uniquement dans ce navigateur.",
+      "Découvrez ce que les serveurs et d’autres personnes peuvent savoir lorsque vous utilisez le portefeuille. Ce journal est chiffré et stocké dans ce navigateur ainsi que dans les sauvegardes que vous téléchargez.",
     simulated: "Vous êtes sur un réseau de développement",
     simulatedDetail:
       "Il n’a pas d’enclaves sécurisées. Son opérateur peut donc lire toutes les requêtes de votre portefeuille.",
@@ -524,7 +524,7 @@ export const home: Pick<
     clear: "Effacer le journal",
     clearTitle: "Effacer le journal de confidentialité ?",
     clearDetail:
-      "Le journal sera supprimé de ce navigateur. Cela ne change rien à ce que des tiers ont déjà appris.",
+      "Le journal sera supprimé de ce navigateur, mais pas des sauvegardes existantes. Cela ne change pas ce que d’autres ont déjà appris.",
     cancel: "Annuler",
     roles: {
       fog: (host) => `Fog (${host})`,

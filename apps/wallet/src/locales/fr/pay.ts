@@ -42,7 +42,7 @@ export const pay: Pick<
         "Le portefeuille ne peut pas enregistrer de données dans ce navigateur. Libérez de l’espace et réessayez.",
       tooYoung:
         "Ce réseau ne compte pas encore assez de transactions pour préserver la confidentialité de la vôtre. Réessayez plus tard.",
-      giftClaimed: "Ce cadeau a déjà été récupéré.",
+      giftClaimed: "Ce cadeau a déjà été récupéré ou annulé.",
       giftCancelled: "Ce cadeau a été annulé.",
       giftPending: "Ce cadeau n’est pas encore confirmé. Réessayez dans une minute.",
       giftInvalid: "Ce code cadeau est incorrect ou incomplet. Demandez à l’expéditeur de vous le renvoyer.",
@@ -260,6 +260,10 @@ export const pay: Pick<
     noteTooLong: "Limitez la note à 50 caractères environ",
     remindOn: "M’avertir s’il n’est pas récupéré d’ici le",
     remindHint: "Les cadeaux n’expirent pas. Vous pouvez annuler un cadeau tant qu’il n’a pas été récupéré.",
+    remindProblems: {
+      invalid: "Saisissez une date avec une année à quatre chiffres",
+      past: "Choisissez aujourd’hui ou une date ultérieure",
+    },
     supportedWallets:
       "Le destinataire récupère le cadeau dans un navigateur. La plupart des applications pour Android, iOS et ordinateur ne le permettent pas.",
     showLink: "Afficher le lien cadeau",
@@ -586,6 +590,10 @@ export const pay: Pick<
     oldGiftsTitle: "Les anciens liens cadeaux peuvent mettre vos fonds en danger",
     oldGiftsText:
       "Si ce compte a déjà créé un cadeau avec la version 0.11 ou une version antérieure, ou dans une autre application, toute personne disposant de ce fichier et du lien cadeau, même déjà utilisé, peut s’emparer de tous vos fonds. Dans ce cas, transférez d’abord vos fonds vers un nouveau compte.",
+    oldGiftFoundTitle: "Ce compte a un ancien lien cadeau",
+    oldGiftFoundText:
+      "Toute personne disposant de ce fichier et de ce lien, même déjà utilisé, peut s’emparer de tous vos fonds. Transférez vos fonds vers un nouveau compte avant de partager le fichier.",
+    downloadAnyway: "Télécharger quand même",
     exportKeysReason:
       "La clé de lecture permet de consulter de façon permanente les paiements reçus sur ce compte.",
     downloadKeys: "Télécharger la clé de lecture",

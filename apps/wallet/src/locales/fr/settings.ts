@@ -59,6 +59,7 @@ export const settings: Pick<
     },
     privacyDetail: "Ce que les serveurs et les destinataires peuvent savoir",
     ratesOff: "Affichez les montants en euros, en dollars, etc.",
+    ratesUnfinished: (host) => `Terminez la configuration des cours de ${host}`,
     ratesFrom: (currency, host) => `${currency}, cours fournis par ${host}`,
     themes: { system: "Thème du système", light: "Thème clair", dark: "Thème sombre" },
     installDetail: "Ajoutez le portefeuille à votre écran d’accueil",

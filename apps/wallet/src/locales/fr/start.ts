@@ -133,6 +133,13 @@ export const start: Pick<
       WorkerUnavailable:
         "Le portefeuille n’a pas pu démarrer. Actualisez la page ou mettez à jour votre navigateur.",
     },
+    partFailed: {
+      gifts: "Impossible d’ouvrir vos cadeaux",
+      requests: "Impossible d’ouvrir vos demandes de paiement",
+      archive: "Impossible d’ouvrir vos paiements antérieurs à la resynchronisation",
+      scans: "Impossible de vérifier si une analyse de récupération est nécessaire",
+    },
+    tryAgain: "Réessayer",
     notTextFile:
       "Ce fichier ne peut pas être lu comme du texte. Choisissez-en un autre ou enregistrez-le avec l’encodage UTF-8.",
     unexpectedError: "Une erreur s’est produite. Réessayez.",

@@ -48,12 +48,15 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     openPayments: "Pagamentos em andamento ainda podem ser confirmados",
     openPaymentsText:
       "Remover esta conta não cancela os pagamentos dela. Confira o status deles antes de removê-la para não pagar duas vezes.",
+    removePassword: "Digite sua senha para remover esta conta.",
     removeLastText: "Esta é sua única conta. Para removê-la, apague a carteira.",
     addText:
       "Cada conta tem seu próprio endereço, saldo e frase de recuperação. A blockchain não vincula suas contas entre si.",
     addNameHint: "Por exemplo, Reserva ou Aluguel. Só você pode ver este nome.",
     createAccount: "Criar conta",
     restoreAccount: "Restaurar conta",
+    importBackupName: (name) =>
+      `Se o backup adicionar uma conta, ela se chamará “${name}”. Se adicionar várias, elas manterão seus nomes.`,
     importBackupText:
       "Digite a senha deste backup. As contas e os dados que ainda não estão nesta carteira serão adicionados. Seus ajustes não vão mudar.",
     move: {

@@ -483,14 +483,15 @@ export const home: Pick<
   "settings/privacy": {
     title: "Registro de privacidade",
     intro:
-      "Veja o que servidores e outras pessoas podem saber quando você usa a carteira. Este registro é criptografado e fica só neste navegador.",
+      "Veja o que servidores e outras pessoas podem saber quando você usa a carteira. Este registro é criptografado e fica neste navegador e nos backups que você baixar.",
     simulated: "Esta é uma rede de desenvolvimento",
     simulatedDetail:
       "Ela não tem enclaves seguros, então o operador pode ler todas as solicitações da sua carteira.",
     empty: "Nada foi registrado ainda.",
     clear: "Limpar registro",
     clearTitle: "Limpar o registro de privacidade?",
-    clearDetail: "Isso apaga o registro deste navegador, mas não muda o que outras pessoas já sabem.",
+    clearDetail:
+      "O registro será apagado deste navegador, mas não dos backups existentes. Isso não muda o que outros já sabem.",
     cancel: "Cancelar",
     roles: {
       fog: (host) => `o Fog em ${host}`,

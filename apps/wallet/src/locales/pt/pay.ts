@@ -40,7 +40,7 @@ export const pay: Pick<
       storage: "A carteira não consegue salvar dados neste navegador. Libere espaço e tente de novo.",
       tooYoung:
         "Esta rede ainda não tem transações suficientes para proteger a privacidade da sua. Tente de novo mais tarde.",
-      giftClaimed: "Este presente já foi resgatado.",
+      giftClaimed: "Este presente já foi resgatado ou cancelado.",
       giftCancelled: "Este presente foi cancelado.",
       giftPending: "Este presente ainda não foi confirmado. Tente de novo em um minuto.",
       giftInvalid:
@@ -241,6 +241,10 @@ export const pay: Pick<
     noteTooLong: "Encurte a anotação para até cerca de 50 caracteres",
     remindOn: "Avisar se não for resgatado até",
     remindHint: "Presentes não expiram. Você pode cancelar um presente enquanto ele não for resgatado.",
+    remindProblems: {
+      invalid: "Digite uma data com um ano de quatro dígitos",
+      past: "Escolha hoje ou uma data futura",
+    },
     supportedWallets:
       "O destinatário resgata o presente em um navegador. A maioria dos apps para Android, iOS e computador não consegue resgatá-lo.",
     showLink: "Mostrar link do presente",
@@ -553,6 +557,10 @@ export const pay: Pick<
     oldGiftsTitle: "Links de presente antigos podem pôr seu dinheiro em risco",
     oldGiftsText:
       "Se esta conta já criou um presente na versão 0.11 ou anterior, ou em outro aplicativo, quem tiver este arquivo junto com o link desse presente, mesmo já usado, pode levar todo o seu dinheiro. Nesse caso, transfira antes seu dinheiro para uma nova conta.",
+    oldGiftFoundTitle: "Esta conta tem um link de presente antigo",
+    oldGiftFoundText:
+      "Quem tiver este arquivo junto com esse link, mesmo já usado, pode levar todo o seu dinheiro. Transfira seu dinheiro para uma nova conta antes de compartilhar o arquivo.",
+    downloadAnyway: "Baixar mesmo assim",
     exportKeysReason: "A chave de visualização permite ver para sempre os pagamentos recebidos nesta conta.",
     downloadKeys: "Baixar chave de visualização",
     addViewOnly: "Adicionar conta de consulta",

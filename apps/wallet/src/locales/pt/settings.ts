@@ -59,6 +59,7 @@ export const settings: Pick<
     },
     privacyDetail: "Veja o que servidores e destinatários podem saber",
     ratesOff: "Veja os valores em reais, dólares e outras moedas",
+    ratesUnfinished: (host) => `Conclua a configuração das cotações de ${host}`,
     ratesFrom: (currency, host) => `${currency}, com cotações de ${host}`,
     themes: { system: "Tema do sistema", light: "Tema claro", dark: "Tema escuro" },
     installDetail: "Adicione a carteira à tela inicial",

@@ -130,6 +130,13 @@ export const start: Pick<
         "O navegador não está permitindo que a carteira salve dados. Permita os dados deste site ou use uma janela que não seja anônima.",
       WorkerUnavailable: "Não foi possível iniciar a carteira. Recarregue a página ou atualize o navegador.",
     },
+    partFailed: {
+      gifts: "Não foi possível abrir seus presentes",
+      requests: "Não foi possível abrir suas solicitações de pagamento",
+      archive: "Não foi possível abrir seus pagamentos anteriores à ressincronização",
+      scans: "Não foi possível verificar se você precisa de uma busca de recuperação",
+    },
+    tryAgain: "Tentar novamente",
     notTextFile:
       "Não foi possível ler este arquivo como texto. Escolha outro arquivo ou salve-o com a codificação UTF-8.",
     unexpectedError: "Algo deu errado. Tente de novo.",

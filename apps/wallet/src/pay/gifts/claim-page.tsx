@@ -11,7 +11,7 @@ import { PrivacySection } from "../../spend/privacy-section.tsx";
 import { ConfirmButton, ReviewFacts } from "../../spend/review-parts.tsx";
 import { useSpendReview } from "../../spend/use-spend-review.ts";
 import { ScanSheet } from "../scan/scan-sheet.tsx";
-import { type GiftPreview, lookUpGift } from "./gift-preview.ts";
+import { findGoneState, type GiftPreview, lookUpGift } from "./gift-preview.ts";
 import { GiftSummary } from "./gift-summary.tsx";
 import { messages } from "./messages.ts";
 
@@ -87,50 +87,66 @@ export interface ClaimViewProps {
 }
 
 export function ClaimView({ code, preview, onRetry }: ClaimViewProps) {
-  const { network } = useSession();
-  const { state } = preview;
-  const canRetry = state === "pending" || state === "unavailable";
   return (
     <Page title={messages.claimGift} back="/gifts">
-      {state === "checking" && (
-        <div class="stack stack-close">
-          <Waiting shape="balance" />
-          <p class="quiet">{messages.checking}</p>
-        </div>
+      {preview.state === "claimable" ? (
+        <ClaimReview code={code} gift={preview} />
+      ) : (
+        <Unclaimable preview={preview} onRetry={onRetry} />
       )}
-      {"value" in preview && (
-        <GiftSummary
-          value={preview.value}
-          token={tokenOf(network, preview.tokenId)}
-          status={state === "claimable" ? messages.readyToClaim : messages.noLongerAvailable}
-        />
-      )}
-      {state !== "checking" && state !== "claimable" && (
-        <Notice
-          tone={canRetry ? "lagging" : "failed"}
-          title={messages.problems[state].title}
-          action={
-            canRetry ? (
-              <Button onClick={onRetry}>{messages.tryAgain}</Button>
-            ) : (
-              <LinkButton to="/gifts/take">{messages.otherGift}</LinkButton>
-            )
-          }
-        >
-          {preview.state === "unavailable"
-            ? transferMessages.failures[preview.reason]
-            : messages.problems[state].text}
-        </Notice>
-      )}
-      {preview.state === "claimable" && <ClaimReview code={code} gift={preview} />}
     </Page>
   );
 }
 
-function ClaimReview({ code, gift }: { readonly code: string; readonly gift: Amount }) {
-  const review = useSpendReview(giftSpend(useAccount(), "claimGift", { ...gift, code }));
+/** Shows that a gift is being checked, or why it cannot be claimed. */
+function Unclaimable({ preview, onRetry }: Omit<ClaimViewProps, "code">) {
+  const { network } = useSession();
+  const { state } = preview;
+  if (state === "checking" || state === "claimable") {
+    return (
+      <div class="stack stack-close">
+        <Waiting shape="balance" />
+        <p class="quiet">{messages.checking}</p>
+      </div>
+    );
+  }
+  const canRetry = state === "pending" || state === "unavailable";
   return (
     <>
+      {"value" in preview && (
+        <GiftSummary
+          value={preview.value}
+          token={tokenOf(network, preview.tokenId)}
+          status={messages.noLongerAvailable}
+        />
+      )}
+      <Notice
+        tone={canRetry ? "lagging" : "failed"}
+        title={messages.problems[state].title}
+        action={
+          canRetry ? (
+            <Button onClick={onRetry}>{messages.tryAgain}</Button>
+          ) : (
+            <LinkButton to="/gifts/take">{messages.otherGift}</LinkButton>
+          )
+        }
+      >
+        {preview.state === "unavailable"
+          ? transferMessages.failures[preview.reason]
+          : messages.problems[state].text}
+      </Notice>
+    </>
+  );
+}
+
+function ClaimReview({ code, gift }: { readonly code: string; readonly gift: Amount }) {
+  const { network } = useSession();
+  const review = useSpendReview(giftSpend(useAccount(), "claimGift", { ...gift, code }));
+  const state = findGoneState(review.state);
+  if (state !== undefined) return <Unclaimable preview={{ ...gift, state }} onRetry={review.quoteAgain} />;
+  return (
+    <>
+      <GiftSummary value={gift.value} token={tokenOf(network, gift.tokenId)} status={messages.readyToClaim} />
       <ReviewFacts review={review} receives={gift} failed={messages.claimFailed} />
       <PrivacySection action="claimGift" />
       <ConfirmButton review={review} label={messages.claimGift} isClick />

@@ -109,3 +109,26 @@ test("links a funding payment only to its own gift, not to an older one of the s
   await list.numberOf((await wallet.payment(id))!);
   expect(list.gifts.value?.slice(0, 2).map(({ fundingId }) => fundingId)).toEqual([id, undefined]);
 });
+
+test.each([MOB, 1000n * MOB])(
+  "lists the gifts next to an unfunded one of %i with a reminder in the year 27",
+  async (value) => {
+    await wallet.gifts.create(MOB / 10n);
+    const vault = memoryVault();
+    const remindAt = new Date("0027-12-25T09:00").getTime();
+    const record = {
+      id: `year-27-${value}`,
+      value: Number(value),
+      token_id: 0,
+      note: "",
+      remind_at: remindAt,
+      made_at: 1,
+    };
+    await vault.write("gifts test", JSON.stringify([record]));
+    const list = await openList(vault);
+    await list.refresh();
+    expect(list.failure.value).toBeUndefined();
+    expect(list.gifts.value?.[0]).toMatchObject({ value: MOB / 10n, state: "claimable" });
+    expect(list.interrupted.value).toMatchObject([{ value }]);
+  },
+);

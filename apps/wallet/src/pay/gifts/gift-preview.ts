@@ -3,6 +3,7 @@ import { memoryStore, openWallet, type PageWallet, type PageWalletOptions } from
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { createConnectOptions } from "../../network/connect-options.ts";
 import { understand } from "../../recipients/payee.ts";
+import type { ReviewState } from "../../spend/spend-review.ts";
 
 /** The progress or result of looking up a gift code. */
 export type GiftPreview =
@@ -29,6 +30,14 @@ export async function lookUpGift(
     const reason = failureReasonOf(error);
     return reason === "giftInvalid" ? { state: "invalid" } : { state: "unavailable", reason };
   }
+}
+
+/** Returns the gift's state if a claim failed because the gift was spent after it had been looked up. */
+export function findGoneState(claim: ReviewState): "claimed" | "cancelled" | undefined {
+  if (claim.is !== "failed") return undefined;
+  if (claim.reason === "giftCancelled") return "cancelled";
+  // A claim's only input is the gift.
+  return claim.reason === "giftClaimed" || claim.reason === "spentElsewhere" ? "claimed" : undefined;
 }
 
 /** Opens a wallet for a random account that exists only in the worker's memory, to look up gifts without a vault. */

@@ -2,6 +2,7 @@ import { Empty, LinkButton, Notice, Page, route, Waiting } from "@mobilecoin-ts/
 import { messages as transferMessages } from "../../errors/transfers/messages.ts";
 import { UnavailablePage } from "../../ledger-device/unavailable-page.tsx";
 import { useAccount } from "../../session/index.ts";
+import { PartPlaceholder } from "../../session/part-placeholder.tsx";
 import { useAsync } from "../use-async.ts";
 import { ClaimPage } from "./claim-page.tsx";
 import { FundingPage } from "./funding-page.tsx";
@@ -32,7 +33,7 @@ function OwnGifts() {
   const [, part, paymentId = ""] = route.value.parts;
   const reads = { load: () => void list?.refresh(), update: () => void list?.update() };
   useAsync(reads, list, list?.failure.value !== undefined);
-  if (list === undefined) return <Waiting />;
+  if (list === undefined) return <PartPlaceholder part="gifts" title={messages.gifts} back="/" />;
   if (part === undefined) return <AllGifts list={list} />;
   if (part === "new") return <NewGiftPage list={list} />;
   if (part === "funding") return <FundingPage list={list} id={paymentId} />;

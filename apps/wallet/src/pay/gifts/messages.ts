@@ -29,6 +29,7 @@ export const messages = defineMessages("pay/gifts", {
   noteTooLong: "Shorten the note to about 50 characters or fewer",
   remindOn: "Remind me if unclaimed by",
   remindHint: "Gifts don’t expire. You can cancel a gift until it’s claimed.",
+  remindProblems: { invalid: "Enter a date with a four-digit year", past: "Choose today or a later date" },
   supportedWallets:
     "The recipient claims the gift in a browser. Most Android, iOS and desktop wallets can’t claim it.",
   showLink: "Show gift link",

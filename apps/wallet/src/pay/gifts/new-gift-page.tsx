@@ -15,6 +15,7 @@ import { MergeFor } from "../merge-for.tsx";
 import { fundingPath } from "./funding-page.tsx";
 import type { GiftList } from "./gift-list.ts";
 import { messages } from "./messages.ts";
+import { readReminder } from "./read-reminder.ts";
 
 /** The maximum size of a gift note in the ledger, in bytes. */
 const MAX_NOTE_BYTES = 53;
@@ -40,8 +41,8 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
   // Claiming or canceling a gift pays a fee from it.
   const isTooSmall = value !== undefined && estimateMax(value, tokenId) === 0n;
   const amountError = isTooSmall ? messages.tooSmall : balanceError;
-  const isReady = value !== undefined && amountError === undefined && !isTooLong;
-  const remindAt = day === "" ? undefined : new Date(`${day}T09:00`);
+  const { remindAt, problem: dayProblem } = readReminder(day, new Date());
+  const isReady = value !== undefined && amountError === undefined && !isTooLong && dayProblem === undefined;
 
   if (value !== undefined && mergeCost !== undefined) {
     return (
@@ -81,6 +82,7 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
           value={day}
           onInput={setDay}
           hint={messages.remindHint}
+          error={dayProblem && messages.remindProblems[dayProblem]}
         />
         <p class="quiet small">{messages.supportedWallets}</p>
         <Button type="submit" kind="main" full disabled={!isReady}>

@@ -10,7 +10,7 @@ import { list, mapped, optional, refuseValue, struct, text, u64 } from "@mobilec
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { CONFIRMED_PREFIX } from "../../browser/local-storage.ts";
-import { moment, type VaultData, VaultRecord } from "../../vault/records/vault-record.ts";
+import { moment, type RecordKind, type VaultData, VaultRecord } from "../../vault/records/vault-record.ts";
 import type { Vault } from "../../vault/vault.ts";
 import type { OpenAccount, PagePayment } from "../session.ts";
 
@@ -46,7 +46,7 @@ export interface SpendIntent extends Partial<Details> {
   readonly isUnsent?: boolean;
 }
 
-const recordShape = list(
+export const intentsShape = list(
   struct<Details>({
     id: ["id", text],
     purpose: ["purpose", mapped(text, parsePurpose, String)],
@@ -64,7 +64,7 @@ type IntentVault = VaultData & Partial<Pick<Vault, "readStoreId">>;
 export class SpendIntents {
   readonly #vault: IntentVault;
   readonly #account: Account;
-  readonly #kind: string;
+  readonly #kind: RecordKind;
   readonly #prefix: string;
   readonly #all = signal<readonly SpendIntent[]>([]);
   readonly #hasFailed = signal(false);
@@ -222,7 +222,7 @@ export class SpendIntents {
       read: (kind) => this.#vault.read(kind),
       update: (kind, change) => this.#vault.update(kind, change),
     };
-    await this.#updates.run(async () => update(await VaultRecord.open(vault, this.#kind, recordShape, [])));
+    await this.#updates.run(async () => update(await VaultRecord.open(vault, this.#kind, intentsShape, [])));
   }
 
   #listMarked(): string[] {

@@ -148,11 +148,15 @@ function Remove({ account }: AccountProps) {
         <PhraseQuiz
           account={account}
           check={(answers) => vault.checkWords(account.id, answers)}
+          hasNextStep
           onDone={() => setStep("confirm")}
           onLost={() => go(phrasePath(account.id))}
         />
       ) : (
-        <PasswordPrompt action={messages.remove} onSubmit={remove} />
+        <>
+          <p>{messages.removePassword}</p>
+          <PasswordPrompt action={messages.remove} onSubmit={remove} />
+        </>
       )}
     </div>
   );

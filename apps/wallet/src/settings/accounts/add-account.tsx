@@ -8,6 +8,7 @@ import { messages as deviceMessages } from "../../ledger-device/messages.ts";
 import { phrasePath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
 import type { AccountSource } from "../../vault/vault.ts";
+import { importBackup } from "./import-backup.ts";
 import { messages } from "./messages.ts";
 
 /** Creates or restores an additional account, then selects it. */
@@ -17,6 +18,8 @@ export function AddAccount() {
   const [isNameMissing, setNameMissing] = useState(false);
   const [source, setSource] = useState<"phrase" | "device">();
   const [backup, setBackup] = useState<Uint8Array>();
+  // A backup has its own account names, so restoring asks for a missing name only after a phrase.
+  const [unnamed, setUnnamed] = useState<AccountSource>();
   const { isBusy, run, error } = useTask();
   const add = async (keys: AccountSource = {}) => {
     const added = await vault.addAccount({
@@ -45,22 +48,23 @@ export function AddAccount() {
       </Page>
     );
   }
-  if (source === "phrase") {
+  if (source === "phrase" && unnamed === undefined) {
     return (
       <Page title={messages.restoreAccount} back="/settings/accounts">
         <div class="settings-narrow">
           {backup === undefined ? (
             <EnterPhrase
               vault={vault}
-              onPhrase={(words) => add({ words })}
+              onPhrase={async (words) => (name.trim() === "" ? setUnnamed({ words }) : add({ words }))}
               onBackup={(_, file) => setBackup(file)}
             />
           ) : (
             <>
               <p>{messages.importBackupText}</p>
+              {name.trim() !== "" && <p>{messages.importBackupName(name.trim())}</p>}
               <PasswordPrompt
                 action={messages.continue}
-                onSubmit={(password) => vault.restore(backup, password).then(showAccounts)}
+                onSubmit={(password) => importBackup(vault, backup, password, name.trim()).then(showAccounts)}
               />
             </>
           )}
@@ -69,13 +73,13 @@ export function AddAccount() {
     );
   }
   return (
-    <Page title={messages.addAccount} back="/settings/accounts">
-      <p>{messages.addText}</p>
+    <Page title={unnamed ? messages.restoreAccount : messages.addAccount} back="/settings/accounts">
+      {!unnamed && <p>{messages.addText}</p>}
       <form
         class="settings-narrow"
         onSubmit={(event) => {
           event.preventDefault();
-          requireName(() => void run(() => add()));
+          requireName(() => void run(() => add(unnamed)));
         }}
       >
         <Field
@@ -92,14 +96,18 @@ export function AddAccount() {
         />
         {error !== undefined && <Notice tone="failed" title={error} />}
         <Button type="submit" kind="main" full busy={isBusy}>
-          {messages.createAccount}
+          {unnamed ? messages.continue : messages.createAccount}
         </Button>
-        <Button full onClick={() => requireName(() => setSource("phrase"))}>
-          {messages.restoreAccount}
-        </Button>
-        <Button full onClick={() => requireName(() => setSource("device"))}>
-          {deviceMessages.connect}
-        </Button>
+        {!unnamed && (
+          <>
+            <Button full onClick={() => setSource("phrase")}>
+              {messages.restoreAccount}
+            </Button>
+            <Button full onClick={() => requireName(() => setSource("device"))}>
+              {deviceMessages.connect}
+            </Button>
+          </>
+        )}
       </form>
     </Page>
   );

@@ -52,6 +52,7 @@ export const messages = defineMessages("settings/accounts", {
   openPayments: "Payments in progress may still be confirmed",
   openPaymentsText:
     "Removing this account doesn’t cancel its payments. Check their status before you remove it, so that you don’t pay twice.",
+  removePassword: "Enter your password to remove this account.",
   removeLastText: "This is your only account. To remove it, erase the wallet.",
 
   addText:
@@ -59,6 +60,8 @@ export const messages = defineMessages("settings/accounts", {
   addNameHint: "For example, Savings or Rent. Only you can see this name.",
   createAccount: "Create account",
   restoreAccount: "Restore an account",
+  importBackupName: (name: string) =>
+    `If the backup adds one account, it will be named “${name}”. If it adds several, they keep their names.`,
   importBackupText:
     "Enter the password for this backup. Accounts and data that aren’t in this wallet yet will be added. Your settings won’t change.",
 

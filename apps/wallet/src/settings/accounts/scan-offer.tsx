@@ -1,22 +1,23 @@
-import { list, text as textShape } from "@mobilecoin-ts/documents";
 import { Button, LinkButton, Notice } from "@mobilecoin-ts/ui";
 import { useTask } from "../../errors/use-task.ts";
 import { SCAN_PATH } from "../../navigation/account-paths.ts";
 import { fogProviderOf } from "../../network/network-kind.ts";
 import { useAccount, useSession } from "../../session/index.ts";
 import { perAccount } from "../../session/per-account.ts";
+import { dismissedScansShape } from "../../vault/records/dismissed-scans.ts";
 import { openNetworkRecord, usedUnder } from "../../vault/records/network-record.ts";
 import { VaultRecord } from "../../vault/records/vault-record.ts";
 import { messages } from "./messages.ts";
 import { RecoveryScan, scanReason } from "./recovery-scan.ts";
 import { useCoverage } from "./use-coverage.ts";
 
-/** The keys of the offers that the user has dismissed. */
-const useDismissed = perAccount(({ vault }) =>
-  VaultRecord.open<readonly string[]>(vault, "dismissed recovery scans", list(textShape), []),
+const useDismissed = perAccount("scans", ({ vault }) =>
+  VaultRecord.open(vault, "dismissed recovery scans", dismissedScansShape, []),
 );
 
-const useNetworkRecord = perAccount(({ vault, network }) => openNetworkRecord(vault, network.chainId));
+const useNetworkRecord = perAccount("scans", ({ vault, network }) =>
+  openNetworkRecord(vault, network.chainId),
+);
 
 /** Offers a recovery scan if Fog may miss funds, and links to a scan whose result the user has not seen. */
 export function ScanOffer() {

@@ -1,5 +1,6 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { Code, date, Facts, list } from "@mobilecoin-ts/ui";
+import { parseLocalDay } from "../../browser/local-day.ts";
 import { hostOf } from "../../session/enclave-log.ts";
 import { tokenOf } from "../../session/session.ts";
 import { messages } from "./messages.ts";
@@ -20,6 +21,7 @@ export function NetworkFacts({ network, signers = [] }: NetworkFactsProps) {
       </div>
     ));
   const { consensus, fogView, fogLedger, tokens, asOf } = network;
+  const day = parseLocalDay(asOf);
   return (
     <Facts
       isText
@@ -30,7 +32,7 @@ export function NetworkFacts({ network, signers = [] }: NetworkFactsProps) {
           value: fogView.length === 0 ? messages.noFog : hosts([...fogView, ...fogLedger]),
         },
         { name: messages.tokens, value: list(tokens.map(({ id }) => tokenOf(network, id).symbol)) },
-        { name: messages.asOf, value: date(new Date(asOf)) },
+        { name: messages.asOf, value: day === undefined ? asOf : date(day) },
         ...signers.map((signer) => ({
           name: messages.signedBy,
           value: (

@@ -3,13 +3,14 @@ import { defineMessages } from "@mobilecoin-ts/ui/i18n";
 export const messages = defineMessages("settings/privacy", {
   title: "Privacy log",
   intro:
-    "See what servers and other people can learn when you use the wallet. This log is encrypted and stored only in this browser.",
+    "See what servers and other people can learn when you use the wallet. This log is encrypted, and is stored in this browser and in the backups that you download.",
   simulated: "This is a development network",
   simulatedDetail: "It has no secure enclaves, so its operator can read all of your wallet’s requests.",
   empty: "Nothing has been logged yet.",
   clear: "Clear log",
   clearTitle: "Clear the privacy log?",
-  clearDetail: "This deletes the log from this browser. It doesn’t change what others have already learned.",
+  clearDetail:
+    "This deletes the log from this browser, but not from existing backups. It doesn’t change what others have already learned.",
   cancel: "Cancel",
   roles: {
     fog: (host: string) => `Fog at ${host}`,

@@ -40,6 +40,10 @@ export const messages = defineMessages("settings/signing", {
   oldGiftsTitle: "Older gift links can put your funds at risk",
   oldGiftsText:
     "If this account ever created a gift in version 0.11 or earlier, or in another app, anyone with both that gift link, even a used one, and this file can take all your funds. In that case, move your funds to a new account first.",
+  oldGiftFoundTitle: "This account has an older gift link",
+  oldGiftFoundText:
+    "Anyone with both that link, even if it was used, and this file can take all your funds. Move your funds to a new account before you share the file.",
+  downloadAnyway: "Download anyway",
   exportKeysReason: "The view key gives permanent access to this account’s incoming payments.",
   downloadKeys: "Download view key",
 

@@ -6,8 +6,11 @@ import { UnavailablePage } from "../../ledger-device/unavailable-page.tsx";
 import { useAccount } from "../../session/index.ts";
 import { AddViewOnly } from "./add-view-only.tsx";
 import { messages } from "./messages.ts";
+import { reportsOldGift } from "./old-gifts.ts";
 import { SignRequest } from "./sign-request.tsx";
 import { ViewOnlyAccount } from "./view-only-account.tsx";
+
+const FILE_NAME = "view-key.json";
 
 /** Renders the offline signing page, where this wallet acts as either the signer or the view-only wallet. */
 export function SigningPage() {
@@ -21,7 +24,7 @@ export function SigningPage() {
       ) : (
         <>
           <SignRequest key={id} />
-          <ExportViewKey />
+          <ExportViewKey key={`export ${id}`} />
         </>
       )}
       <AddViewOnly />
@@ -32,25 +35,53 @@ export function SigningPage() {
 function ExportViewKey() {
   const { wallet } = useAccount();
   const [isConfirming, setConfirming] = useState(false);
-  const save = async () => saveFile("view-key.json", await wallet.viewKeysFile());
+  const [riskyFile, setRiskyFile] = useState<string>();
+  const exportFile = async () => {
+    const file = await wallet.viewKeysFile();
+    if (reportsOldGift(file)) setRiskyFile(file);
+    else saveFile(FILE_NAME, file);
+  };
   return (
     <Section title={messages.exportKeys}>
       <p>{messages.exportKeysText}</p>
-      <Notice tone="warning" title={messages.oldGiftsTitle}>
-        {messages.oldGiftsText}
-      </Notice>
-      <div>
-        <Button icon="download" onClick={() => setConfirming(true)}>
-          {messages.downloadKeys}
-        </Button>
-      </div>
+      {riskyFile === undefined ? (
+        <>
+          <Notice tone="warning" title={messages.oldGiftsTitle}>
+            {messages.oldGiftsText}
+          </Notice>
+          <div>
+            <Button icon="download" onClick={() => setConfirming(true)}>
+              {messages.downloadKeys}
+            </Button>
+          </div>
+        </>
+      ) : (
+        <OldGiftNotice onDownload={() => saveFile(FILE_NAME, riskyFile)} />
+      )}
       {isConfirming && (
         <ConfirmPassword
           reason={messages.exportKeysReason}
-          onConfirm={save}
+          onConfirm={exportFile}
           onClose={() => setConfirming(false)}
         />
       )}
     </Section>
+  );
+}
+
+/** Warns that the account has a gift whose link makes the view key enough to spend its funds. */
+export function OldGiftNotice({ onDownload }: { readonly onDownload: () => void }) {
+  return (
+    <Notice
+      tone="failed"
+      title={messages.oldGiftFoundTitle}
+      action={
+        <Button kind="danger" onClick={onDownload}>
+          {messages.downloadAnyway}
+        </Button>
+      }
+    >
+      {messages.oldGiftFoundText}
+    </Notice>
   );
 }

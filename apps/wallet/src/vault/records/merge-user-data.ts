@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { DocumentError, formatJson, readJson, type Shape } from "@mobilecoin-ts/documents";
+import { DocumentError, type Shape } from "@mobilecoin-ts/documents";
 import { removeProofs } from "../../codes/offer-proofs.ts";
 import { accountRecordShape, NEW_ACCOUNT_RECORD } from "./account-record.ts";
 import { contactsSchema } from "./contact-records.ts";
@@ -7,8 +7,9 @@ import { giftRecordsShape } from "./gift-records.ts";
 import { mergeNetworkRecords, NEW_NETWORK_RECORD, networkRecordShape } from "./network-record.ts";
 import { notesShape } from "./note-records.ts";
 import { requestsShape } from "./request-records.ts";
+import { formatRecord, parseRecord } from "./vault-record.ts";
 
-type Merge = (mine: unknown, theirs: unknown) => unknown;
+type Merge = (mine: unknown, theirs: unknown, kind: string) => unknown;
 
 /** The merge rules, keyed by the first word of a record's kind. */
 const MERGES: ReadonlyMap<string, Merge> = new Map([
@@ -51,15 +52,15 @@ const MERGES: ReadonlyMap<string, Merge> = new Map([
  */
 export function mergeUserData(kind: string, mine: unknown, theirs: unknown): unknown {
   const merge = MERGES.get(kind.split(" ")[0] ?? "");
-  return merge === undefined ? (mine ?? theirs) : merge(mine, theirs);
+  return merge === undefined ? (mine ?? theirs) : merge(mine, theirs, kind);
 }
 
 /** Creates a rule for a `VaultRecord`. It changes nothing if either record does not match the schema. */
 function merging<T>(shape: Shape<T>, initial: NoInfer<T>, merge: (mine: T, theirs: T) => NoInfer<T>): Merge {
-  const read = (stored: unknown) => (typeof stored === "string" ? readJson(stored, shape) : initial);
-  return (mine, theirs) => {
+  return (mine, theirs, kind) => {
+    const read = (stored: unknown) => parseRecord(kind, shape, stored, initial);
     try {
-      return typeof theirs === "string" ? formatJson(shape.write(merge(read(mine), read(theirs)))) : mine;
+      return typeof theirs === "string" ? formatRecord(kind, shape, merge(read(mine), read(theirs))) : mine;
     } catch (error) {
       if (error instanceof DocumentError) return mine;
       throw error;

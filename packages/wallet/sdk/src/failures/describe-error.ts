@@ -45,7 +45,7 @@ const BY_REASON: Readonly<Record<SdkFailureReason, string>> = {
   outdated: "Update the app to continue.",
   storage: "The wallet cannot use this device's storage.",
   tooYoung: "The network is not ready for private payments yet.",
-  giftClaimed: "This gift has already been claimed.",
+  giftClaimed: "This gift has already been claimed or cancelled.",
   giftCancelled: "The sender has canceled this gift.",
   giftPending: "This gift is not ready yet. Check back in a minute.",
   giftInvalid: "This gift code is not valid.",

@@ -22,7 +22,8 @@ import type { OwnedOutputs } from "../account/state/owned-outputs.ts";
 import { SdkError } from "../error.ts";
 import { accountIdOf } from "../payments/signer-files.ts";
 import { type AccountKeys, requireSpendKey } from "../signing/account-keys.ts";
-import { formatViewKeysFile, GIFT_WARNINGS } from "../signing/view-keys.ts";
+import { GIFT_WARNINGS } from "../signing/gift-warnings.ts";
+import { formatViewKeysFile } from "../signing/view-keys.ts";
 
 /** A request from a view-only wallet to the wallet that has the spend key. */
 export type SignerRequest =

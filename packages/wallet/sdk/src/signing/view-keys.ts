@@ -22,6 +22,7 @@ import {
   text,
 } from "@mobilecoin-ts/documents";
 import { FogViewAccountKey } from "./account-keys.ts";
+import { GIFT_WARNINGS } from "./gift-warnings.ts";
 
 /**
  * The keys that find an account's outputs but cannot spend them. They reveal its balance and history, so keep them
@@ -164,14 +165,6 @@ export function parseViewKeys(text: string): ViewKeys {
 export function formatViewKeys(keys: ViewKeys): string {
   return formatViewKeysFile(keys, GIFT_WARNINGS.possible);
 }
-
-/** The warnings for an exported view key, if the account has made a gift without a hashed key, or may have. */
-export const GIFT_WARNINGS = {
-  certain:
-    "this account has made a gift whose code, together with this view key, reveals the spend key, even after the gift is claimed or cancelled; move the funds to a new account before you share the view key",
-  possible:
-    "if this account has made a gift with release 0.11 or earlier or with other software, its code and this view key together reveal the spend key; in that case, move the funds to a new account before you share the view key",
-} as const;
 
 /** Works like `formatViewKeys`, with the given warning. */
 export function formatViewKeysFile(
