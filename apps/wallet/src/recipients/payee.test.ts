@@ -1,5 +1,6 @@
 import { AccountKey, encodePrintable, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { addLinkTerms, readLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { BURN_CODE } from "../codes/burn-address.ts";
@@ -38,6 +39,16 @@ test.each([
     kind: "payee",
     payee: { address: code, addressHash, isBurn: false, asked: undefined },
   });
+});
+
+test("keeps the original amount and the deadline of a checkout's link", async () => {
+  const terms = { total: 10n, expiresAt: 1_800_000_000 };
+  const link = addLinkTerms((await wallet.paymentRequest({ amount: 7n })).uri, terms.total, terms.expiresAt);
+  const webLink = `https://wallet.example/#/pay?${new URLSearchParams({ code: link, return: "https://a.example" })}`;
+  for (const text of [link, `Pay ${link}. Thanks`, `(${link})`, webLink]) {
+    const input = await read(text);
+    expect(input.kind === "payee" && readLinkTerms(input.payee.code), text).toEqual(terms);
+  }
 });
 
 test("reads a payment request and leaves its unspecified fields open", async () => {

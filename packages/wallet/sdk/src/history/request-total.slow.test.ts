@@ -93,6 +93,12 @@ test.each([
   }
 });
 
+test("a payment in another token does not lower the remainder", async () => {
+  ledger.fund(payer.address, [9n * MOB], 1n);
+  await pay(part(5n, { tokenId: 1n }));
+  expect(await payer[INTERNALS].readRequestTotal(request)).toMatchObject({ remaining: mob(3n) });
+});
+
 test("counts a payment that leaves no change", async () => {
   const payment = await payer.sweep(shop.address, { paymentRequestId: ID });
   await payment.confirmed(QUICKLY);
