@@ -80,13 +80,18 @@ describe.skipIf(chromium === undefined)("on a screen of 320 pixels", () => {
 
   test.for([
     ["gifts/new", "1,234.5674"],
-    ["swaps/new", "19.98744"],
-  ] as const)("%s names an available amount that leaves the fee", async ([story, available]) => {
+    ["swaps/new", "1,234.5678"],
+  ] as const)("%s names one available amount, which Max enters", async ([story, available]) => {
     await gallery.show(story);
+    await gallery.frame.getByText(`${available} MOB available`).waitFor();
     await typeInto(gallery.frame.locator("input[inputmode=decimal]").first(), "5000");
     await expect
       .poll(() => gallery.frame.getByText("more than your balance").textContent())
       .toContain(available);
+    await gallery.frame.getByRole("button", { name: "Max", exact: true }).click();
+    await expect
+      .poll(() => gallery.frame.locator("input[inputmode=decimal]").first().inputValue())
+      .toBe(available.replace(",", ""));
   });
 
   test("an activity row names the recipient if the wallet knows it", async () => {

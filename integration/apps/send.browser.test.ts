@@ -193,7 +193,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     expect(await amount.isEditable()).toBe(false);
     await button("Change amount").click();
     await typeInto(amount, "1");
-    expect(await button("Max").count()).toBe(0);
+    expect(await button("Max").count()).toBe(1);
 
     // The network never receives this payment, and receives its cancellation only after a reload.
     const outage = proxy.block(/\/ClientTxPropose$/);

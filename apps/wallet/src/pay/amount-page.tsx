@@ -1,16 +1,12 @@
-import { Button, Field, language, Page } from "@mobilecoin-ts/ui";
+import { Button, Field, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { isRedemption } from "../codes/redemption.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { FiatValue } from "../prices/fiat-value.tsx";
 import { isRequestedAmount } from "../recipients/payee.ts";
-import { tokenOf, useSession } from "../session/index.ts";
-import { AmountField } from "./amount/amount-field.tsx";
-import { Available } from "./amount/available.tsx";
-import { useBalanceCheck, useMaxAmount } from "./amount/balance-check.ts";
-import { useOwnTokens } from "./amount/own-tokens.ts";
-import { readAmount } from "./amount/read-amount.ts";
-import { SendAmountField } from "./amount/send-amount-field.tsx";
+import { AmountAction } from "./amount/amount-field.tsx";
+import { SpendAmountField } from "./amount/spend-amount-field.tsx";
+import { useAmountForm } from "./amount/use-amount-form.ts";
 import { ExpiryWarning } from "./expiry-warning.tsx";
 import { messages } from "./messages.ts";
 import type { Draft } from "./pay-flow.ts";
@@ -29,24 +25,13 @@ export interface AmountPageProps {
 
 /** Renders the page for entering a payment's amount. A requested amount is fixed until the user chooses to change it. */
 export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
-  const { payee, typed, tokenId, note, redemption, returnUrl } = draft;
-  const { network } = useSession();
-  const token = tokenOf(network, tokenId);
-  const tokens = useOwnTokens(payee.asked?.tokenId);
-  const parsed = readAmount(typed, token, language.value);
-  const amount = "amount" in parsed ? parsed.amount : undefined;
-  const max = useMaxAmount(tokenId);
-  const shortfall = useBalanceCheck(amount, token, max);
-  const isReady = amount !== undefined && shortfall === undefined && isRedemption(redemption);
-  const [isFixed, setFixed] = useState(isRequestedAmount(payee, amount, tokenId));
-  const field = {
-    typed,
-    token,
-    tokens,
-    error: shortfall,
-    onInput: (value: string) => onChange({ typed: value, isMax: false }),
-    onToken: (id: bigint) => onChange({ tokenId: id }),
-  };
+  const { payee, note, redemption, returnUrl } = draft;
+  const form = useAmountForm("payment", draft, onChange, payee.asked?.tokenId);
+  const { amount, error, token } = form;
+  const isReady = amount !== undefined && error === undefined && isRedemption(redemption);
+  const [isFixed, setFixed] = useState(
+    !draft.isMax && !draft.fiat && isRequestedAmount(payee, amount, token.id),
+  );
   return (
     <Page title={payee.isBurn ? messages.burn : messages.send} back="/pay">
       <PayeeHead payee={payee} />
@@ -61,27 +46,17 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
         }}
       >
         {isFixed ? (
-          <AmountField
-            {...field}
+          <SpendAmountField
+            key="fixed"
+            form={form}
             isReadOnly
-            hint={<Available tokenId={tokenId} />}
-            conversion={<FiatValue value={amount ?? 0n} tokenId={tokenId} />}
-            action={
-              <Button kind="quiet" onClick={() => setFixed(false)}>
-                <span class="amount-action">{messages.changeAmount}</span>
-              </Button>
-            }
+            conversion={<FiatValue value={amount ?? 0n} tokenId={token.id} />}
+            action={<AmountAction label={messages.changeAmount} onClick={() => setFixed(false)} />}
           />
         ) : (
-          <SendAmountField
-            {...field}
-            max={max}
-            isMax={draft.isMax}
-            onMax={(value) => onChange({ typed: value, isMax: true })}
-            isRequested={payee.asked?.amount !== undefined}
-          />
+          <SpendAmountField form={form} isFirst={payee.asked?.amount !== undefined || draft.typed === ""} />
         )}
-        {shortfall !== undefined && returnUrl && <ReturnLink url={returnUrl} />}
+        {error !== undefined && returnUrl && <ReturnLink url={returnUrl} />}
         {payee.isBurn && (
           <Field
             label={messages.redemption}

@@ -1,9 +1,11 @@
-import { useEffect, useMemo } from "preact/hooks";
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
+import { closeOnBack } from "@mobilecoin-ts/ui";
+import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { ledgerDevice } from "../device-access/this-browser.ts";
 import { serversOf } from "../recipients/servers.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import type { Cost } from "../spend/spend-review.ts";
-import { useMaxSpendable } from "./amount/balance-check.ts";
+import { useFunds } from "./amount/use-amount-form.ts";
 import { MergePage } from "./merge-page.tsx";
 import { Merging } from "./merging.ts";
 
@@ -11,30 +13,22 @@ export interface MergeForProps {
   readonly amount: bigint;
   readonly cost: Cost;
   readonly back: string;
-  readonly onBack?: () => void;
-  /** The maximum number of outputs that may hold the amount. Defaults to the most that one payment can spend. */
-  readonly outputs?: number | undefined;
+  readonly onBack: () => void;
   readonly onMerged: () => void;
 }
 
 /** Merges the account's outputs until an amount can be paid. Leaving the page stops merging after the current step. */
-export function MergeFor({ amount, cost, back, onBack, outputs, onMerged }: MergeForProps) {
+export function MergeFor({ amount, cost, back, onBack, onMerged }: MergeForProps) {
   const { wallet, isLedgerDevice } = useAccount();
   const { disclosures, network } = useSession();
   // Progress is counted against the quote, so a new quote starts a new merge.
   const merging = useMemo(() => new Merging(wallet, isLedgerDevice ? ledgerDevice : undefined), [cost]);
   const { tokenId } = cost;
-  const max = useMaxSpendable(tokenId);
+  const { limits, areHidden } = useFunds("payment", tokenId);
   useEffect(() => () => merging.stop(), [merging]);
   const merge = async (maxFee: bigint) => {
     for (const who of ["ledger", ...serversOf(network)]) disclosures.note("merge", who);
-    await merging.run({
-      amount,
-      tokenId,
-      maxFee,
-      maxSteps: cost.merges,
-      ...(outputs === undefined ? {} : { outputs }),
-    });
+    await merging.run({ amount, tokenId, maxFee, maxSteps: cost.merges, ...cost.goal });
     if (merging.state.value.is === "merged") onMerged();
   };
   return (
@@ -43,11 +37,42 @@ export function MergeFor({ amount, cost, back, onBack, outputs, onMerged }: Merg
       cost={cost}
       back={back}
       onBack={onBack}
-      maxWithoutMerging={outputs === undefined ? max?.atOnce : undefined}
+      maxWithoutMerging={areHidden || cost.goal ? undefined : limits.atOnce}
       state={merging.state.value}
       onMerge={merge}
       onContinue={onMerged}
       onStop={() => merging.stop()}
     />
   );
+}
+
+/** Renders a merge page that has no route of its own, so that the browser's Back button closes it like a sheet. */
+function MergeOverlay(props: MergeForProps) {
+  useLayoutEffect(() => closeOnBack(props.onBack), []);
+  return <MergeFor {...props} />;
+}
+
+/**
+ * Leads a form through its review sheet and, if the spend needs it, the merge page, which replaces the form. Going back
+ * from either returns to the form. The order is fixed when the review opens, so a new balance or price cannot change it.
+ *
+ * @param back the form's own route
+ */
+export function useOrder<Order extends Amount>(back: string) {
+  const [order, setOrder] = useState<Order>();
+  const [cost, setCost] = useState<Cost>();
+  const onClose = () => {
+    setOrder(undefined);
+    setCost(undefined);
+  };
+  const mergePage = order && cost && (
+    <MergeOverlay
+      amount={order.value}
+      cost={cost}
+      back={back}
+      onBack={onClose}
+      onMerged={() => setCost(undefined)}
+    />
+  );
+  return { order, review: setOrder, mergePage, sheet: { onClose, onInPieces: setCost } };
 }

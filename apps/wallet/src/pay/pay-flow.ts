@@ -4,15 +4,11 @@ import { redemptionMemo } from "../codes/redemption.ts";
 import type { Payee } from "../recipients/payee.ts";
 import { paymentSpend, type Spender } from "../spend/payment-spend.ts";
 import type { Spend } from "../spend/spend-review.ts";
+import type { AmountEntry } from "./amount/amount-entry.ts";
 
 /** The payment details that the user has entered so far. */
-export interface Draft {
+export interface Draft extends AmountEntry {
   readonly payee: Payee;
-  readonly tokenId: bigint;
-  /** The amount as it was typed. */
-  readonly typed: string;
-  /** Whether the user chose Max, so that the amount follows the selected token's maximum. */
-  readonly isMax?: boolean;
   readonly note: string;
   readonly redemption: string;
   /** The page that the payment's link leads back to. */
@@ -20,7 +16,8 @@ export interface Draft {
 }
 
 /** A draft with a valid amount. */
-export interface Order extends Omit<Draft, "typed" | "isMax"> {
+export interface Order extends Omit<Draft, keyof AmountEntry> {
+  readonly tokenId: bigint;
   /** The payment's idempotency key. */
   readonly id: string;
   /** The amount in smallest units. */
@@ -44,7 +41,7 @@ export class PayFlow {
   }
 
   /** Starts a payment to `payee`. `typed` prefills the requested amount. */
-  begin(payee: Payee, typed = "", tokenId = payee.asked?.tokenId ?? 0n): void {
+  begin(payee: Payee, typed = "", tokenId = payee.asked?.tokenId): void {
     this.#draft.value = { payee, tokenId, typed, note: payee.asked?.note ?? "", redemption: "" };
   }
 
@@ -59,6 +56,7 @@ export class PayFlow {
       ...draft,
       id: createIdempotencyKey(),
       amount,
+      tokenId: draft.tokenId ?? 0n,
       isDirect,
       note: draft.note.trim(),
     };

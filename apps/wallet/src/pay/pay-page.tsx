@@ -22,10 +22,9 @@ import {
 import { addReturnUrl, readReturnUrl } from "../codes/return-url.ts";
 import { BURN, type Payee } from "../recipients/payee.ts";
 import { canReachFog } from "../recipients/reachable-fog.ts";
-import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { useAccount, useSession } from "../session/index.ts";
 import { statusPath } from "../session/payments/status-path.ts";
 import { openStatus, useSpender, useSpendReview } from "../spend/use-spend-review.ts";
-import { useBalanceCheck } from "./amount/balance-check.ts";
 import { AmountPage } from "./amount-page.tsx";
 import { isConfirmedLink } from "./confirmed-links.ts";
 import { MergeFor } from "./merge-for.tsx";
@@ -157,7 +156,7 @@ async function removeLink({ id, payee, returnUrl }: Order): Promise<void> {
 }
 
 function OrderReview({ flow, order }: { readonly flow: PayFlow; readonly order: Order }) {
-  const { network } = useSession();
+  const { balances, blockIndex } = useAccount().view.value;
   const spender = useSpender();
   const spend = { ...flow.createSpend(spender, order), onConfirm: () => removeLink(order) };
   const review = useSpendReview(spend, (id) => openStatus(id, order.returnUrl));
@@ -173,7 +172,7 @@ function OrderReview({ flow, order }: { readonly flow: PayFlow; readonly order: 
   useEffect(() => (hidesAmountPage ? closeOnBack(onBack) : undefined), [hidesAmountPage]);
 
   // The balance may be stale after unlocking, so the quote decides whether a request can skip the amount page.
-  const isShort = useBalanceCheck(order.amount, tokenOf(network, order.tokenId)) !== undefined;
+  const isShort = blockIndex !== undefined && order.amount > (balances.get(order.tokenId)?.spendable ?? 0n);
   const isOpening = order.isDirect === true && !review.wasConfirmed;
   const lacksFunds = state.is === "failed" && (isShort || state.reason === "notEnough");
   const needsAmountPage = isOpening && (lacksFunds || state.is === "inPieces");

@@ -130,6 +130,13 @@ export const stories = {
   "pay/amount-fee": () => amount({ typed: "1234.5678" }),
   "pay/amount-own-account": () => amount({ payee: { ...toNewRecipient, address: `a2${SAMPLE_CODE}` } }),
   "pay/amount-empty": () => amount({ payee: toNewRecipient, typed: "", note: "" }),
+  "pay/amount-only-eusd": () =>
+    amount(
+      { typed: "", tokenId: undefined },
+      { view: { balances: new Map([[1n, sampleBalance(19_990_000n)]]) } },
+    ),
+  "pay/amount-places": () => amount({ typed: "1.0000001", tokenId: 1n }),
+  "pay/amount-hidden": () => amount({ typed: "5000" }, { settings: { hidesBalances: true } }),
   "pay/amount-too-much": () => amount({ typed: "5000", payee: toLongName }),
   "pay/request-amount": () => amount({ payee: toRequest, typed: "3" }, priced),
   "pay/request-amount-changed": () => amount({ payee: toRequest }),

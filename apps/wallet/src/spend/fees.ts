@@ -13,8 +13,7 @@ export function isUnusualFee(fee: bigint, tokenId: bigint): boolean {
   return usual !== undefined && fee > usual * MAX_FEE_MULTIPLE;
 }
 
-/** Returns the most that a balance can send at the usual fee. An unknown token's fee is at least one unit. */
-export function estimateMax(spendable: bigint, tokenId: bigint): bigint {
-  const fee = USUAL_FEES.get(tokenId) ?? 1n;
-  return spendable > fee ? spendable - fee : 0n;
+/** Returns the fee to assume until the network reports one. An unknown token's fee is at least one unit. */
+export function estimateFee(tokenId: bigint): bigint {
+  return USUAL_FEES.get(tokenId) ?? 1n;
 }

@@ -1,9 +1,10 @@
-/** The spends that take or cancel a gift or an offer. Each pays its fee from the funds that the account receives. */
-import type { SwapOffer } from "@mobilecoin-ts/sdk";
+/** The spends for gifts and offers. Taking or canceling one pays its fee from the funds that the account receives. */
+import type { OfferOptions, SwapOffer } from "@mobilecoin-ts/sdk";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { NetworkFeeError } from "../errors/transfers/failure.ts";
 import type { OpenAccount } from "../session/session.ts";
 import { sendTracked } from "./journaled.ts";
+import { quoteMerges } from "./limits.ts";
 import { quoteFee, type Spend } from "./spend-review.ts";
 
 type Account = Pick<OpenAccount, "wallet" | "payments">;
@@ -29,6 +30,17 @@ export function giftSpend(
   };
 }
 
+/** Returns the spend that creates an offer. The account that accepts it pays the fee. */
+export function offerSpend({ wallet }: Account, give: Amount, want: Amount, options: OfferOptions): Spend {
+  return {
+    action: "createOffer",
+    outflow: give,
+    quote: async () =>
+      (await quoteMerges(wallet, "offer", give)) ?? { fee: 0n, tokenId: give.tokenId, merges: 0 },
+    send: () => wallet.swaps.offer(give, want, options).then(() => undefined),
+  };
+}
+
 /** Returns the spend that accepts an offer. `terms` must be the terms for `fill`. */
 export function swapSpend(account: Account, { bytes, terms }: SwapOffer, fill?: bigint): Spend {
   const { gives, wants } = terms;
@@ -41,7 +53,7 @@ export function swapSpend(account: Account, { bytes, terms }: SwapOffer, fill?: 
     quote: async () => {
       const cost = await quoteFee(account.wallet, gives.tokenId);
       if (gives.value <= cost.fee) throw new NetworkFeeError("nothingAfterFee");
-      return cost;
+      return (await quoteMerges(account.wallet, "swap", wants)) ?? cost;
     },
     send: async (maxFee) =>
       sendTracked(account, {

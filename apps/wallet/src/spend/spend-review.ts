@@ -11,7 +11,10 @@ import type { SpendIntents, SpendTerms } from "../session/payments/spend-intents
 import { isUnusualFee } from "./fees.ts";
 
 /** The fee for each transaction, its token, and the number of merges that must come first. */
-export type Cost = Pick<Quote, "fee" | "tokenId" | "merges">;
+export interface Cost extends Pick<Quote, "fee" | "tokenId" | "merges"> {
+  /** The goal for `wallet.merge`, if it differs from a payment's. */
+  readonly goal?: { readonly amount: bigint; readonly outputs: number };
+}
 
 /** An action that moves or commits funds. */
 export interface Spend {

@@ -207,18 +207,21 @@ export const pay: Pick<
       nothing: "Gib einen Betrag über 0 ein",
       form: "Gib eine Zahl ein, z. B. 12,5",
       unit: "Diese Einheit passt nicht zur gewählten Währung",
-      places: "Der Betrag hat zu viele Nachkommastellen",
       tooLarge: "Der Betrag ist zu hoch",
     },
     ambiguous: (options) => `Meinst du ${options}? Gib den Betrag genau so ein.`,
-    exceedsBalance: (amount) => `Der Betrag übersteigt dein Guthaben. Du hast ${amount} zur Verfügung.`,
-    exceedsUnreserved: (amount) =>
-      `Ein Teil deines Guthabens ist für ausstehende Zahlungen, Geschenke oder Tauschangebote reserviert. Du hast ${amount} zur Verfügung.`,
+    tooManyPlaces: (limit) =>
+      limit === 0
+        ? "Gib eine ganze Zahl ein"
+        : `Gib höchstens ${limit} ${limit === 1 ? "Nachkommastelle" : "Nachkommastellen"} ein`,
+    belowFee: (fee) => `Gib mehr als ${fee} ein. Der Empfänger zahlt diese Netzwerkgebühr aus dem Betrag.`,
+    withAvailable: (problem, amount) => `${problem}. Du hast ${amount} zur Verfügung.`,
     shortfalls: {
       balance: "Der Betrag übersteigt dein Guthaben",
       reserved:
         "Ein Teil deines Guthabens ist für ausstehende Zahlungen, Geschenke oder Tauschangebote reserviert",
-      fee: "Der Rest reicht nicht für die Netzwerkgebühr. Wähle stattdessen „Max.“",
+      fee: "Der Rest reicht nicht für die Netzwerkgebühr",
+      inPieces: "Dieser Betrag verteilt sich auf zu viele kleine Eingänge für eine Zahlung",
     },
     enterIn: (currency) => `In ${currency} eingeben`,
     showLocalCurrency: "In Landeswährung anzeigen",
@@ -250,7 +253,6 @@ export const pay: Pick<
 
     note: "Private Notiz",
     noteHint: "Nur du siehst diese Notiz.",
-    tooSmall: "Ein Geschenk muss größer sein als die Netzwerkgebühr für das Einlösen",
     noteTooLong: "Kürze die Notiz auf höchstens etwa 50 Zeichen",
     remindOn: "Erinnern, falls nicht eingelöst bis",
     remindHint:

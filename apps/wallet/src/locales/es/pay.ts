@@ -209,18 +209,21 @@ export const pay: Pick<
         return `Escribe un número, como ${number(12.5)}`;
       },
       unit: "Esta unidad no coincide con la moneda seleccionada",
-      places: "Este importe tiene demasiados decimales",
       tooLarge: "Este importe es demasiado alto",
     },
     ambiguous: (options) => `¿Quisiste decir ${options}? Escríbelo de esa forma.`,
-    exceedsBalance: (amount) => `El importe supera tu saldo. Tienes ${amount} a tu disposición.`,
-    exceedsUnreserved: (amount) =>
-      `Parte de tu saldo está reservada para un pago pendiente, un regalo o una oferta de intercambio. Tienes ${amount} a tu disposición.`,
+    tooManyPlaces: (limit) =>
+      limit === 0
+        ? "Escribe un número entero"
+        : `Escribe como máximo ${limit} ${limit === 1 ? "decimal" : "decimales"}`,
+    belowFee: (fee) => `Escribe más de ${fee}. El destinatario paga esa comisión de red con este importe.`,
+    withAvailable: (problem, amount) => `${problem}. Tienes ${amount} a tu disposición.`,
     shortfalls: {
       balance: "El importe supera tu saldo",
       reserved:
         "Parte de tu saldo está reservada para un pago pendiente, un regalo o una oferta de intercambio",
-      fee: "No queda saldo suficiente para la comisión de red. Usa la opción Máx.",
+      fee: "No queda saldo suficiente para la comisión de red",
+      inPieces: "Este importe está repartido en demasiados depósitos pequeños para un solo pago",
     },
     enterIn: (currency) => `Escribir en ${currency}`,
     showLocalCurrency: "Mostrar en moneda local",
@@ -252,7 +255,6 @@ export const pay: Pick<
 
     note: "Nota privada",
     noteHint: "Solo tú puedes ver esta nota.",
-    tooSmall: "El regalo debe ser mayor que la comisión de red por reclamarlo",
     noteTooLong: "Acorta la nota a unos 50 caracteres o menos",
     remindOn: "Avisarme si sigue sin canjear el",
     remindHint: "Los regalos no vencen. Puedes cancelar un regalo mientras no se haya canjeado.",

@@ -212,18 +212,21 @@ export const pay: Pick<
       nothing: "Saisissez un montant supérieur à 0",
       form: "Saisissez un nombre, par exemple 12,5",
       unit: "Cette unité ne correspond pas à la devise sélectionnée",
-      places: "Ce montant comporte trop de décimales",
       tooLarge: "Ce montant est trop élevé",
     },
     ambiguous: (options) => `Vouliez-vous dire ${options} ? Saisissez le montant sous cette forme.`,
-    exceedsBalance: (amount) => `Ce montant dépasse votre solde. Vous disposez de ${amount}.`,
-    exceedsUnreserved: (amount) =>
-      `Une partie de votre solde est réservée pour un paiement, un cadeau ou une offre d’échange en attente. Vous disposez de ${amount}.`,
+    tooManyPlaces: (limit) =>
+      limit === 0
+        ? "Saisissez un nombre entier"
+        : `Saisissez au plus ${limit} ${limit === 1 ? "décimale" : "décimales"}`,
+    belowFee: (fee) => `Saisissez plus de ${fee}. Le destinataire paie ces frais de réseau sur ce montant.`,
+    withAvailable: (problem, amount) => `${problem}. Vous disposez de ${amount}.`,
     shortfalls: {
       balance: "Ce montant dépasse votre solde",
       reserved:
         "Une partie de votre solde est réservée pour un paiement, un cadeau ou une offre d’échange en attente",
-      fee: "Il ne reste pas assez pour les frais de réseau. Utilisez le bouton Max.",
+      fee: "Il ne reste pas assez pour les frais de réseau",
+      inPieces: "Ce montant est réparti sur trop de petits dépôts pour un seul paiement",
     },
     enterIn: (currency) => `Saisir en ${currency}`,
     showLocalCurrency: "Afficher en devise locale",
@@ -256,7 +259,6 @@ export const pay: Pick<
 
     note: "Note privée",
     noteHint: "Cette note n’est visible que par vous.",
-    tooSmall: "Un cadeau doit dépasser les frais de réseau nécessaires pour le récupérer",
     noteTooLong: "Limitez la note à 50 caractères environ",
     remindOn: "M’avertir s’il n’est pas récupéré d’ici le",
     remindHint: "Les cadeaux n’expirent pas. Vous pouvez annuler un cadeau tant qu’il n’a pas été récupéré.",

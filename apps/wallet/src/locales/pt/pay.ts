@@ -196,17 +196,20 @@ export const pay: Pick<
       nothing: "Digite um valor maior que 0",
       form: "Digite um número, como 12,5",
       unit: "Esta unidade não corresponde à moeda selecionada",
-      places: "Este valor tem casas decimais demais",
       tooLarge: "Este valor é alto demais",
     },
     ambiguous: (options) => `Você quis dizer ${options}? Digite em um desses formatos.`,
-    exceedsBalance: (amount) => `O valor é maior que o seu saldo. Você tem ${amount} à disposição.`,
-    exceedsUnreserved: (amount) =>
-      `Parte do seu saldo está reservada para um pagamento, presente ou oferta de troca pendente. Você tem ${amount} à disposição.`,
+    tooManyPlaces: (limit) =>
+      limit === 0
+        ? "Digite um número inteiro"
+        : `Digite no máximo ${limit} ${limit === 1 ? "casa decimal" : "casas decimais"}`,
+    belowFee: (fee) => `Digite mais de ${fee}. O destinatário paga essa taxa de rede com este valor.`,
+    withAvailable: (problem, amount) => `${problem}. Você tem ${amount} à disposição.`,
     shortfalls: {
       balance: "O valor é maior que o seu saldo",
       reserved: "Parte do seu saldo está reservada para um pagamento, presente ou oferta de troca pendente",
-      fee: "Não sobra saldo suficiente para a taxa de rede. Use a opção Máx.",
+      fee: "Não sobra saldo suficiente para a taxa de rede",
+      inPieces: "Este valor está dividido em muitos depósitos pequenos para um único pagamento",
     },
     enterIn: (currency) => `Digitar em ${currency}`,
     showLocalCurrency: "Mostrar em moeda local",
@@ -237,7 +240,6 @@ export const pay: Pick<
     amountWithNote: (amount, note) => `${amount} · ${note}`,
     note: "Anotação pessoal",
     noteHint: "Só você pode ver esta anotação.",
-    tooSmall: "O presente precisa ser maior que a taxa de rede para resgatá-lo",
     noteTooLong: "Encurte a anotação para até cerca de 50 caracteres",
     remindOn: "Avisar se não for resgatado até",
     remindHint: "Presentes não expiram. Você pode cancelar um presente enquanto ele não for resgatado.",

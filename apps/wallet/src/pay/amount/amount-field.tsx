@@ -1,10 +1,11 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
-import { language, list } from "@mobilecoin-ts/ui";
+import { Button, language } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { describeProblem } from "./amount-entry.ts";
 import { toAsciiDigits } from "./digits.ts";
 import { messages } from "./messages.ts";
-import { type ReadAmount, readAmount } from "./read-amount.ts";
+import { readAmount } from "./read-amount.ts";
 import "./amount-field.css";
 
 export interface AmountFieldProps {
@@ -12,8 +13,8 @@ export interface AmountFieldProps {
   readonly onInput: (typed: string) => void;
   readonly token: Token;
   /** The available tokens. A selector appears if there is more than one. */
-  readonly tokens: readonly Token[];
-  readonly onToken: (id: bigint) => void;
+  readonly tokens?: readonly Token[];
+  readonly onToken?: (id: bigint) => void;
   readonly label?: string | undefined;
   /** A validation error for an amount that parsed successfully. */
   readonly error?: string | undefined;
@@ -29,18 +30,29 @@ export interface AmountFieldProps {
 
 /** Renders a large amount input with its token. Parse errors appear as the user types. */
 export function AmountField(props: AmountFieldProps) {
-  const { typed, onInput, token, tokens, onToken, label = messages.amount, hint, action, isFirst } = props;
+  const {
+    typed,
+    onInput,
+    token,
+    tokens = [],
+    onToken,
+    label = messages.amount,
+    hint,
+    action,
+    isFirst,
+  } = props;
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     // Take focus after the heading, so that screen readers announce the page first.
-    if (isFirst) input.current?.focus();
+    // The user may already be typing in another field by the time that this runs.
+    if (isFirst && !document.activeElement?.matches("input, textarea")) input.current?.focus();
   }, []);
   const read = readAmount(typed, token, language.value);
   const [isFocused, setFocused] = useState(false);
   // Text such as "0." is the start of a valid amount, so it is not an error while the user is typing.
   const isIncomplete = isFocused && /^0*[.,\u066b]?0*$/.test(toAsciiDigits(typed));
-  const error = (isIncomplete ? undefined : amountProblem(read)) ?? props.error;
+  const error = (isIncomplete ? undefined : describeProblem(read, token)) ?? props.error;
   return (
     <div class="amount" data-wrong={error !== undefined || undefined}>
       <label class="field-label" for={id}>
@@ -68,7 +80,7 @@ export function AmountField(props: AmountFieldProps) {
           <select
             class="amount-unit"
             aria-label={messages.token}
-            onChange={({ currentTarget }) => onToken(tokens[currentTarget.selectedIndex]?.id ?? token.id)}
+            onChange={({ currentTarget }) => onToken?.(tokens[currentTarget.selectedIndex]?.id ?? token.id)}
           >
             {tokens.map(({ id: tokenId, symbol }) => (
               <option key={tokenId} selected={tokenId === token.id} translate={false}>
@@ -96,9 +108,17 @@ export function AmountField(props: AmountFieldProps) {
   );
 }
 
-/** Returns the parse error message, or undefined if the amount is valid or empty. */
-function amountProblem(read: ReadAmount): string | undefined {
-  if (!("problem" in read) || read.problem === "empty") return undefined;
-  if (read.problem === "ambiguous") return messages.ambiguous(list(read.readings, "or"));
-  return messages.problems[read.problem];
+interface AmountActionProps {
+  readonly label?: string;
+  readonly disabled?: boolean;
+  readonly onClick: () => void;
+}
+
+/** Renders the button at the end of an amount field, which is Max by default. */
+export function AmountAction({ label = messages.max, ...button }: AmountActionProps) {
+  return (
+    <Button kind="quiet" {...button}>
+      <span class="amount-action">{label}</span>
+    </Button>
+  );
 }

@@ -9,17 +9,21 @@ export const messages = defineMessages("pay/amount", {
     nothing: "Enter an amount above 0",
     form: "Enter a number, such as 12.5",
     unit: "This unit doesn’t match the selected currency",
-    places: "This amount has too many decimal places",
     tooLarge: "This amount is too large",
   },
   ambiguous: (options: string) => `Did you mean ${options}? Enter it that way.`,
-  exceedsBalance: (amount: string) => `This is more than your balance. You have ${amount} available.`,
-  exceedsUnreserved: (amount: string) =>
-    `Part of your balance is reserved for a pending payment, gift or swap offer. You have ${amount} available.`,
+  tooManyPlaces: (limit: number) =>
+    limit === 0
+      ? "Enter a whole number"
+      : `Enter at most ${limit} decimal ${limit === 1 ? "place" : "places"}`,
+  belowFee: (fee: string) =>
+    `Enter more than ${fee}. The recipient pays that network fee out of this amount.`,
+  withAvailable: (problem: string, amount: string) => `${problem}. You have ${amount} available.`,
   shortfalls: {
     balance: "This is more than your balance",
     reserved: "Part of your balance is reserved for a pending payment, gift or swap offer",
-    fee: "Not enough left for the network fee. Use Max instead.",
+    fee: "Not enough left for the network fee",
+    inPieces: "This amount is spread over too many small deposits for one payment",
   },
   enterIn: (currency: string) => `Enter in ${currency}`,
   showLocalCurrency: "Show in local currency",

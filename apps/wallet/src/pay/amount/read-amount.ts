@@ -54,6 +54,12 @@ export function typedAmount(amount: bigint, token: Pick<Token, "decimals">, lang
   return formatDecimal(amount, token).replace(".", decimalSeparator(language));
 }
 
+/** Returns the amount that `readAmount` finds, or undefined if the text has a problem. */
+export function parseAmount(text: string, token: Token, language: string): bigint | undefined {
+  const read = readAmount(text, token, language);
+  return "amount" in read ? read.amount : undefined;
+}
+
 interface Reading {
   readonly whole: string;
   readonly fraction: string;

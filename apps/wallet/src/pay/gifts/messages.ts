@@ -25,7 +25,6 @@ export const messages = defineMessages("pay/gifts", {
 
   note: "Private note",
   noteHint: "Only you can see this note.",
-  tooSmall: "A gift must be larger than the network fee for claiming it",
   noteTooLong: "Shorten the note to about 50 characters or fewer",
   remindOn: "Remind me if unclaimed by",
   remindHint: "Gifts don’t expire. You can cancel a gift until it’s claimed.",

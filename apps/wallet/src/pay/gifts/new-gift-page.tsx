@@ -1,17 +1,14 @@
-import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
-import { Button, date, Field, go, language, Page } from "@mobilecoin-ts/ui";
-import { useMemo, useState } from "preact/hooks";
-import { tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { estimateMax } from "../../spend/fees.ts";
+import { type Amount, createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
+import { Button, date, Field, go, Page } from "@mobilecoin-ts/ui";
+import { useState } from "preact/hooks";
+import { useAccount } from "../../session/index.ts";
 import { sendTracked } from "../../spend/journaled.ts";
-import type { Cost } from "../../spend/spend-review.ts";
+import type { Spend } from "../../spend/spend-review.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
-import { AmountField } from "../amount/amount-field.tsx";
-import { Available } from "../amount/available.tsx";
-import { useBalanceCheck, useMaxAmount } from "../amount/balance-check.ts";
-import { useOwnTokens } from "../amount/own-tokens.ts";
-import { readAmount } from "../amount/read-amount.ts";
-import { MergeFor } from "../merge-for.tsx";
+import type { AmountEntry } from "../amount/amount-entry.ts";
+import { SpendAmountField } from "../amount/spend-amount-field.tsx";
+import { useAmountForm } from "../amount/use-amount-form.ts";
+import { useOrder } from "../merge-for.tsx";
 import { fundingPath } from "./funding-page.tsx";
 import type { GiftList } from "./gift-list.ts";
 import { messages } from "./messages.ts";
@@ -22,50 +19,39 @@ const MAX_NOTE_BYTES = 53;
 
 /** Renders the form and the review for a new gift. */
 export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding"> }) {
-  const { network } = useSession();
   const account = useAccount();
-  const [typed, setTyped] = useState("");
-  const [tokenId, setTokenId] = useState(0n);
+  const [entry, setEntry] = useState<AmountEntry>({ typed: "" });
   const [note, setNote] = useState("");
   const [day, setDay] = useState("");
-  const [isReviewing, setReviewing] = useState(false);
-  const [mergeCost, setMergeCost] = useState<Cost>();
-  const token = tokenOf(network, tokenId);
-  const tokens = useOwnTokens();
-  const read = readAmount(typed, token, language.value);
-  const value = "amount" in read ? read.amount : undefined;
-  // Each review funds a different gift.
-  const id = useMemo(createIdempotencyKey, [isReviewing, value, tokenId]);
-  const balanceError = useBalanceCheck(value, token, useMaxAmount(tokenId));
+  const form = useAmountForm("gift", entry, setEntry);
+  const { order, review, mergePage, sheet } = useOrder<Amount & { readonly id: string }>("/gifts/new");
+  const { amount: value } = form;
   const isTooLong = new TextEncoder().encode(note.trim()).length > MAX_NOTE_BYTES;
-  // Claiming or canceling a gift pays a fee from it.
-  const isTooSmall = value !== undefined && estimateMax(value, tokenId) === 0n;
-  const amountError = isTooSmall ? messages.tooSmall : balanceError;
   const { remindAt, problem: dayProblem } = readReminder(day, new Date());
-  const isReady = value !== undefined && amountError === undefined && !isTooLong && dayProblem === undefined;
+  const isReady = value !== undefined && form.error === undefined && !isTooLong && dayProblem === undefined;
 
-  if (value !== undefined && mergeCost !== undefined) {
-    return (
-      <MergeFor amount={value} cost={mergeCost} back="/gifts" onMerged={() => setMergeCost(undefined)} />
-    );
-  }
+  const createSpend = ({ id, value, tokenId }: NonNullable<typeof order>): Spend => ({
+    action: "createGift",
+    terms: { id, purpose: "fundGift", tokenId, amount: value },
+    outflow: { value, tokenId },
+    // A gift has the same fee as any other payment.
+    quote: () => account.wallet.quote({ to: account.code, amount: value, tokenId }),
+    send: (maxFee) =>
+      sendTracked(account, list.funding({ value, tokenId, note: note.trim(), remindAt }, maxFee, id)),
+  });
+
+  if (mergePage) return mergePage;
   return (
     <Page title={messages.createGift} back="/gifts">
       <form
         class="stack"
         onSubmit={(event) => {
           event.preventDefault();
-          if (isReady) setReviewing(true);
+          // Each review funds a different gift.
+          if (isReady) review({ id: createIdempotencyKey(), value, tokenId: form.token.id });
         }}
       >
-        <AmountField
-          {...{ typed, token, tokens }}
-          isFirst
-          onInput={setTyped}
-          onToken={setTokenId}
-          error={amountError}
-          hint={<Available tokenId={tokenId} />}
-        />
+        <SpendAmountField form={form} />
         <Field
           label={messages.note}
           optional
@@ -89,26 +75,17 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
           {messages.review}
         </Button>
       </form>
-      {isReviewing && value !== undefined && (
+      {order !== undefined && (
         <SpendSheet
-          key={id}
+          key={order.id}
+          {...sheet}
           title={messages.reviewGift}
-          amount={{ value, tokenId }}
-          pays={{ value, tokenId }}
-          spend={{
-            action: "createGift",
-            terms: { id, purpose: "fundGift", tokenId, amount: value },
-            outflow: { value, tokenId },
-            // A gift has the same fee as any other payment.
-            quote: () => account.wallet.quote({ to: account.code, amount: value, tokenId }),
-            send: (maxFee) =>
-              sendTracked(account, list.funding({ value, tokenId, note: note.trim(), remindAt }, maxFee, id)),
-          }}
+          amount={order}
+          pays={order}
+          spend={createSpend(order)}
           facts={[remindAt && { name: messages.reminder, value: date(remindAt) }]}
           label={messages.holdToCreate}
-          onInPieces={setMergeCost}
-          onSent={() => go(fundingPath(id), { replace: true })}
-          onClose={() => setReviewing(false)}
+          onSent={() => go(fundingPath(order.id), { replace: true })}
         />
       )}
     </Page>

@@ -1,4 +1,4 @@
-import { SdkError } from "@mobilecoin-ts/sdk/worker";
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import {
   amount as amountText,
   Button,
@@ -13,14 +13,14 @@ import {
 import { useState } from "preact/hooks";
 import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
-import type { Cost } from "../../spend/spend-review.ts";
+import { offerSpend } from "../../spend/link-spends.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
+import { type AmountEntry, checkMinimum } from "../amount/amount-entry.ts";
 import { AmountField } from "../amount/amount-field.tsx";
-import { Available } from "../amount/available.tsx";
-import { useBalanceCheck, useMaxOffer } from "../amount/balance-check.ts";
-import { useOwnTokens } from "../amount/own-tokens.ts";
-import { readAmount } from "../amount/read-amount.ts";
-import { MergeFor } from "../merge-for.tsx";
+import { parseAmount } from "../amount/read-amount.ts";
+import { SpendAmountField } from "../amount/spend-amount-field.tsx";
+import { useAmountForm } from "../amount/use-amount-form.ts";
+import { useOrder } from "../merge-for.tsx";
 import { messages as payMessages } from "../messages.ts";
 import { messages } from "./messages.ts";
 
@@ -36,92 +36,51 @@ const FOG_LIFETIME = 100n;
 /** Renders the page for offering one token in exchange for another. */
 export function NewOfferPage() {
   const { network } = useSession();
-  const { wallet, view } = useAccount();
-  const ownTokens = useOwnTokens();
-  const [give, setGive] = useState({ typed: "", tokenId: ownTokens.at(-1)?.id ?? 0n });
-  const [want, setWant] = useState({ typed: "", tokenId: ownTokens.at(-1)?.id === 0n ? 1n : 0n });
+  const account = useAccount();
+  const [give, setGive] = useState<AmountEntry>({ typed: "" });
+  const [want, setWant] = useState<AmountEntry>({ typed: "" });
   const [minimum, setMinimum] = useState<string | undefined>();
   const [lifetime, setLifetime] = useState<Lifetime>("medium");
-  const [isReviewing, setReviewing] = useState(false);
-  const [mergeCost, setMergeCost] = useState<Cost>();
+  const form = useAmountForm("offer", give, setGive);
+  const { order, review, mergePage, sheet } = useOrder<Amount & { readonly wanted: Amount }>("/pay/swap/new");
   const hasFog = network.fog !== undefined;
   const blocks = hasFog ? FOG_LIFETIME : LIFETIMES[lifetime];
-  const giveToken = tokenOf(network, give.tokenId);
-  const wantToken = tokenOf(network, want.tokenId);
-  const read = (typed: string, token: typeof giveToken) => {
-    const result = readAmount(typed, token, language.value);
-    return "amount" in result ? result.amount : undefined;
-  };
-  const given = read(give.typed, giveToken);
-  const wanted = read(want.typed, wantToken);
-  const minFill = minimum === undefined ? undefined : read(minimum, giveToken);
-  const balanceError = useBalanceCheck(given, giveToken, useMaxOffer(give.tokenId));
-  const isSameToken = give.tokenId === want.tokenId;
-  const isMinimumValid =
-    minimum === undefined || (minFill !== undefined && given !== undefined && minFill <= given);
+  const { token: giveToken, amount: given } = form;
+  const tokens = network.tokens.map(({ id }) => tokenOf(network, id));
+  const wantToken = tokenOf(network, want.tokenId ?? tokens.find(({ id }) => id !== giveToken.id)?.id ?? 0n);
+  const wanted = parseAmount(want.typed, wantToken, language.value);
+  const isSameToken = giveToken.id === wantToken.id;
+  const minFill = parseAmount(minimum ?? "", giveToken, language.value);
+  const checkMinFill = (fill: bigint) =>
+    fill > (given ?? fill) ? messages.minimumTooHigh : checkMinimum(fill, form);
+  const minFillError = minFill === undefined ? undefined : checkMinFill(minFill);
   const isReady =
     given !== undefined &&
     wanted !== undefined &&
-    balanceError === undefined &&
-    !isSameToken &&
-    isMinimumValid;
-
-  const offer = async (given: bigint, wanted: bigint): Promise<undefined> => {
-    try {
-      await wallet.swaps.offer(
-        { value: given, tokenId: give.tokenId },
-        { value: wanted, tokenId: want.tokenId },
-        {
-          tombstoneDistance: blocks,
-          ...(minFill === undefined ? {} : { partial: { minFill } }),
-        },
-      );
-    } catch (error) {
-      if (error instanceof SdkError && error.is("WouldNeedDefragmentation")) {
-        setMergeCost({ tokenId: give.tokenId, fee: error.data.mergeFee, merges: error.data.merges });
-      }
-      throw error;
-    }
-  };
+    (minimum === undefined || minFill !== undefined) &&
+    (form.error ?? minFillError) === undefined &&
+    !isSameToken;
   const describe = (count: bigint, label = messages.blocks) =>
-    messages.withTime(label(number(count)), estimateDuration(count, view.value));
-  if (given !== undefined && mergeCost !== undefined) {
-    return (
-      <MergeFor
-        amount={given}
-        cost={mergeCost}
-        back="/pay/swap"
-        outputs={1}
-        onMerged={() => setMergeCost(undefined)}
-      />
-    );
-  }
+    messages.withTime(label(number(count)), estimateDuration(count, account.view.value));
+
+  if (mergePage) return mergePage;
   return (
     <Page title={messages.newOffer} back="/pay/swap">
       <form
         class="stack"
         onSubmit={(event) => {
           event.preventDefault();
-          if (isReady) setReviewing(true);
+          if (isReady)
+            review({ value: given, tokenId: giveToken.id, wanted: { value: wanted, tokenId: wantToken.id } });
         }}
       >
-        <AmountField
-          label={messages.youGive}
-          typed={give.typed}
-          token={giveToken}
-          tokens={ownTokens}
-          isFirst
-          onInput={(typed) => setGive({ ...give, typed })}
-          onToken={(tokenId) => setGive({ ...give, tokenId })}
-          error={balanceError}
-          hint={<Available tokenId={give.tokenId} />}
-        />
+        <SpendAmountField form={form} label={messages.youGive} />
         <AmountField
           label={messages.youReceive}
           typed={want.typed}
           token={wantToken}
-          tokens={network.tokens.map(({ id }) => tokenOf(network, id))}
-          onInput={(typed) => setWant({ ...want, typed })}
+          tokens={tokens}
+          onInput={(typed) => setWant({ typed, tokenId: wantToken.id })}
           onToken={(tokenId) => setWant({ ...want, tokenId })}
           error={isSameToken ? messages.sameToken : undefined}
         />
@@ -149,37 +108,29 @@ export function NewOfferPage() {
             label={messages.minimum}
             typed={minimum}
             token={giveToken}
-            tokens={[giveToken]}
             onInput={setMinimum}
-            onToken={() => {}}
-            error={
-              minFill !== undefined && given !== undefined && minFill > given
-                ? messages.minimumTooHigh
-                : undefined
-            }
+            error={minFillError}
           />
         )}
         <Button type="submit" kind="main" full disabled={!isReady}>
           {messages.review}
         </Button>
       </form>
-      {isReviewing && given !== undefined && wanted !== undefined && (
+      {order !== undefined && (
         <SpendSheet
-          key={`${given} ${wanted} ${minFill}`}
+          key={order}
+          {...sheet}
           title={messages.reviewOffer}
-          amount={{ value: given, tokenId: give.tokenId }}
+          amount={order}
           amountLabel={messages.youGive}
           linkAction="createOffer"
-          spend={{
-            action: "createOffer",
-            outflow: { value: given, tokenId: give.tokenId },
-            // The account that accepts an offer pays the fee.
-            quote: async () => ({ fee: 0n, tokenId: give.tokenId, merges: 0 }),
-            send: () => offer(given, wanted),
-          }}
+          spend={offerSpend(account, { value: order.value, tokenId: order.tokenId }, order.wanted, {
+            tombstoneDistance: blocks,
+            ...(minFill === undefined ? {} : { partial: { minFill } }),
+          })}
           failed={payMessages.actionFailed}
           facts={[
-            { name: messages.youReceive, value: <Money value={wanted} token={wantToken} /> },
+            { name: messages.youReceive, value: <Money value={order.wanted.value} token={wantToken} /> },
             minFill === undefined
               ? undefined
               : { name: messages.minimum, value: <Money value={minFill} token={giveToken} /> },
@@ -188,10 +139,9 @@ export function NewOfferPage() {
               value: describe(blocks, hasFog ? messages.atMostBlocks : messages.blocks),
             },
           ]}
-          label={messages.holdToOffer(amountText(given, giveToken))}
+          label={messages.holdToOffer(amountText(order.value, giveToken))}
           busyLabel={messages.creatingOffer}
           onSent={() => go("/pay/swap", { replace: true })}
-          onClose={() => setReviewing(false)}
         >
           <p class="quiet">{messages.reserved}</p>
           {hasFog && <p class="quiet small">{messages.earlyExpiry}</p>}

@@ -36,6 +36,7 @@ export const stories = {
   "swaps/offline": () => list(undefined, "unreachable"),
   "swaps/new": () => inSession(<NewOfferPage />),
   "swaps/new-review": () => openReview(inSession(<NewOfferPage />)),
+  "swaps/new-below-fee": () => openReview(inSession(<NewOfferPage />), "0.0001"),
   "swaps/take": () => inSession(<EnterOffer />),
   "swaps/take-open": () => take({ state: "open", terms, bytes }),
   "swaps/take-review": () => (
@@ -44,6 +45,10 @@ export const stories = {
     </div>
   ),
   "swaps/take-partial": () => take({ state: "open", terms: partial, bytes }),
+  "swaps/take-partial-short": () =>
+    take({ state: "open", terms: { ...partial, wants: { value: 6_000n * MOB, tokenId: 0n } }, bytes }),
+  "swaps/take-below-fee": () =>
+    take({ state: "open", terms: { ...terms, gives: { value: 100n, tokenId: 1n } }, bytes }),
   "swaps/take-expired": () => take({ state: "expired", terms, bytes }),
   "swaps/take-truncated": () => take({ state: "malformed" }),
   "swaps/take-offline": () => take({ state: "unavailable", reason: "unreachable" }),

@@ -1,4 +1,5 @@
 import type { SwapStatus, SwapTerms } from "@mobilecoin-ts/sdk";
+import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import {
   amount as amountText,
   Button,
@@ -18,12 +19,15 @@ import { readTextFile } from "../../browser/read-text-file.ts";
 import { MAX_OFFER_TEXT_LENGTH, offerPath, readOfferText } from "../../codes/offer-text.ts";
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { messages as transferMessages } from "../../errors/transfers/messages.ts";
-import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import { useAccount } from "../../session/index.ts";
+import { findMaxFill } from "../../spend/limits.ts";
 import { swapSpend } from "../../spend/link-spends.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
-import { AmountField } from "../amount/amount-field.tsx";
-import { useBalanceCheck } from "../amount/balance-check.ts";
-import { readAmount, typedAmount } from "../amount/read-amount.ts";
+import { checkMaximum } from "../amount/amount-entry.ts";
+import { AmountAction, AmountField } from "../amount/amount-field.tsx";
+import { parseAmount, typedAmount } from "../amount/read-amount.ts";
+import { useFunds } from "../amount/use-amount-form.ts";
+import { useOrder } from "../merge-for.tsx";
 import { messages as payMessages } from "../messages.ts";
 import { messages } from "./messages.ts";
 
@@ -107,22 +111,13 @@ export interface OfferViewProps {
 }
 
 /** Shows an offer's terms, or why it cannot be taken. */
-export function OfferView(props: OfferViewProps) {
+export function OfferView({ lookup, onRetry }: OfferViewProps) {
+  if (lookup.state === "open") return <OpenOffer bytes={lookup.bytes} fullTerms={lookup.terms} />;
   return (
     <Page title={messages.offer} back="/pay/swap">
-      <OfferContent {...props} />
-    </Page>
-  );
-}
-
-function OfferContent({ lookup, onRetry }: OfferViewProps) {
-  switch (lookup.state) {
-    case "checking":
-      return <Waiting shape="balance" />;
-    case "open":
-      return <OpenOffer bytes={lookup.bytes} fullTerms={lookup.terms} />;
-    case "unavailable":
-      return (
+      {lookup.state === "checking" ? (
+        <Waiting shape="balance" />
+      ) : lookup.state === "unavailable" ? (
         <Notice
           tone="lagging"
           title={messages.checkFailed}
@@ -130,9 +125,7 @@ function OfferContent({ lookup, onRetry }: OfferViewProps) {
         >
           {transferMessages.failures[lookup.reason]}
         </Notice>
-      );
-    default:
-      return (
+      ) : (
         <Notice
           tone="failed"
           title={messages.closed[lookup.state]}
@@ -140,27 +133,30 @@ function OfferContent({ lookup, onRetry }: OfferViewProps) {
         >
           {lookup.state === "malformed" ? messages.askForFile : messages.askForNew}
         </Notice>
-      );
-  }
+      )}
+    </Page>
+  );
 }
 
 function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly fullTerms: SwapTerms }) {
-  const { network } = useSession();
   const account = useAccount();
   const { partial } = fullTerms;
-  const givesToken = tokenOf(network, fullTerms.gives.tokenId);
-  const wantsToken = tokenOf(network, fullTerms.wants.tokenId);
+  const { token: givesToken, limits } = useFunds("offer", fullTerms.gives.tokenId);
+  const funds = useFunds("swap", fullTerms.wants.tokenId);
+  const wantsToken = funds.token;
   const [typed, setTyped] = useState(typedAmount(partial?.maxFill ?? 0n, givesToken, language.value));
   /** The terms for a fill. They are what the user reviews and what is sent. */
   const [priced, setPriced] = useState({ fill: partial?.maxFill, terms: fullTerms });
   const [priceFailure, setPriceFailure] = useState<FailureReason>();
-  const [isReviewing, setReviewing] = useState(false);
-  const read = readAmount(typed, givesToken, language.value);
-  const fill = partial !== undefined && "amount" in read ? read.amount : undefined;
+  const { order, review, mergePage, sheet } = useOrder<Amount & typeof priced>("/pay/swap");
+  const fill = partial && parseAmount(typed, givesToken, language.value);
+  const minFill = partial !== undefined && partial.minFill > limits.min ? partial.minFill : limits.min;
   const isInRange =
-    partial === undefined || (fill !== undefined && fill >= partial.minFill && fill <= partial.maxFill);
+    partial === undefined || (fill !== undefined && fill >= minFill && fill <= partial.maxFill);
+  const maxFill = findMaxFill(partial?.maxFill ?? 0n, fullTerms.wants.value, funds.limits.max);
   const { gives, wants } = priced.terms;
-  const balanceError = useBalanceCheck(wants.value, wantsToken);
+  const isWorthless = fullTerms.gives.value < limits.min;
+  const problem = isWorthless ? transferMessages.failures.nothingAfterFee : checkMaximum(wants.value, funds);
   useEffect(() => {
     setPriceFailure(undefined);
     if (fill === undefined || !isInRange || fill === priced.fill) return;
@@ -178,18 +174,22 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
     };
   }, [fill]);
   const range =
-    partial &&
-    messages.fillRange(amountText(partial.minFill, givesToken), amountText(partial.maxFill, givesToken));
+    partial && messages.fillRange(amountText(minFill, givesToken), amountText(partial.maxFill, givesToken));
+  if (mergePage) return mergePage;
   return (
-    <>
-      {partial !== undefined && (
+    <Page title={messages.offer} back="/pay/swap">
+      {partial !== undefined && !isWorthless && (
         <AmountField
           label={messages.fillAmount}
           typed={typed}
           token={givesToken}
-          tokens={[givesToken]}
           onInput={setTyped}
-          onToken={() => {}}
+          action={
+            <AmountAction
+              disabled={maxFill < minFill}
+              onClick={() => setTyped(typedAmount(maxFill, givesToken, language.value))}
+            />
+          }
           hint={range}
           error={isInRange ? undefined : range}
         />
@@ -200,7 +200,7 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
           { name: messages.youReceive, value: <Money value={gives.value} token={givesToken} size="large" /> },
         ]}
       />
-      {balanceError !== undefined && <Notice tone="failed" title={balanceError} />}
+      {problem !== undefined && <Notice tone="failed" title={problem} />}
       {priceFailure !== undefined && (
         <Notice tone="failed" title={messages.checkFailed}>
           {transferMessages.failures[priceFailure]}
@@ -210,26 +210,26 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
         <Button
           kind="main"
           full
-          disabled={!isInRange || fill !== priced.fill || balanceError !== undefined}
-          onClick={() => setReviewing(true)}
+          disabled={!isInRange || fill !== priced.fill || problem !== undefined}
+          onClick={() => review({ ...wants, ...priced })}
         >
           {messages.review}
         </Button>
         <p class="quiet small">{messages.feeNote}</p>
       </div>
-      {isReviewing && (
+      {order !== undefined && (
         <SpendSheet
-          key={priced}
+          key={order}
+          {...sheet}
           title={messages.reviewSwap}
-          spend={swapSpend(account, { bytes, terms: priced.terms }, priced.fill)}
-          amount={wants}
+          spend={swapSpend(account, { bytes, terms: order.terms }, order.fill)}
+          amount={order}
           amountLabel={messages.youGive}
-          receives={gives}
-          label={messages.holdToSwap(amountText(wants.value, wantsToken))}
+          receives={order.terms.gives}
+          label={messages.holdToSwap(amountText(order.value, wantsToken))}
           failed={payMessages.actionFailed}
-          onClose={() => setReviewing(false)}
         />
       )}
-    </>
+    </Page>
   );
 }

@@ -1,13 +1,14 @@
-import { Button, Field, language, Section } from "@mobilecoin-ts/ui";
+import { Button, Field, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
-import { useBalanceCheck, useMaxAmount } from "../../pay/amount/balance-check.ts";
-import { readAmount } from "../../pay/amount/read-amount.ts";
+import type { AmountEntry } from "../../pay/amount/amount-entry.ts";
+import { SpendAmountField } from "../../pay/amount/spend-amount-field.tsx";
+import { useAmountForm } from "../../pay/amount/use-amount-form.ts";
 import { ExpiryWarning } from "../../pay/expiry-warning.tsx";
 import { messages as payMessages } from "../../pay/messages.ts";
 import { PayeeHead } from "../../pay/payee-head.tsx";
 import { RepeatWarning } from "../../pay/repeat-warning.tsx";
 import { type Payee, understand } from "../../recipients/payee.ts";
-import { tokenOf, useAccount, useSession } from "../../session/index.ts";
+import { useAccount } from "../../session/index.ts";
 import { quoteFee } from "../../spend/spend-review.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
 import { messages } from "./messages.ts";
@@ -16,35 +17,28 @@ type Problem = "invalidRecipient" | "invalidAmount";
 
 /** Renders the form that builds a payment for signing on another device. */
 export function PreparePayment() {
-  const { network } = useSession();
-  const { wallet, view, refresh, code: ownCode } = useAccount();
+  const { wallet, refresh, code: ownCode } = useAccount();
   const [code, setCode] = useState("");
-  const [text, setText] = useState("");
+  const [entry, setEntry] = useState<AmountEntry>({ typed: "" });
   const [problem, setProblem] = useState<Problem>();
   const [order, setOrder] = useState<{
     readonly payee: Payee;
     readonly value: bigint;
     readonly tokenId: bigint;
   }>();
-  const token = tokenOf(network, 0n);
-  const read = readAmount(text, token, language.value);
-  // Unverified funds may cover the amount, in which case the review asks for a sync with the signing device.
-  const isVerified = (view.value.balances.get(token.id)?.unverified ?? 0n) === 0n;
-  const max = useMaxAmount(token.id);
-  const balanceError = useBalanceCheck(isVerified && "amount" in read ? read.amount : undefined, token, max);
+  const form = useAmountForm("unsigned", entry, setEntry);
   const submit = async () => {
     setProblem(undefined);
     // The field reports text that cannot be read.
     const to = await understand(code, wallet, []).catch(() => undefined);
     if (to?.kind !== "payee" || to.payee.asked !== undefined) return setProblem("invalidRecipient");
-    if (!("amount" in read)) return setProblem("invalidAmount");
-    if (balanceError !== undefined) return;
-    setOrder({ payee: to.payee, value: read.amount, tokenId: token.id });
+    if (form.amount === undefined) return setProblem("invalidAmount");
+    if (form.error === undefined) setOrder({ payee: to.payee, value: form.amount, tokenId: form.token.id });
   };
   const finish = () => {
     setOrder(undefined);
     setCode("");
-    setText("");
+    setEntry({ typed: "" });
     // Refresh so that the payment appears in the waiting list.
     void refresh();
   };
@@ -65,14 +59,12 @@ export function PreparePayment() {
           error={problem === "invalidRecipient" && messages.invalidRecipient}
           onInput={setCode}
         />
-        <Field
-          label={messages.amount}
-          inputMode="decimal"
-          value={text}
-          suffix={token.symbol}
-          autocomplete="off"
-          error={problem === "invalidAmount" ? messages.invalidAmount : balanceError}
-          onInput={setText}
+        <SpendAmountField
+          form={form}
+          isFirst={false}
+          {...(problem === "invalidAmount" && form.amount === undefined
+            ? { error: messages.invalidAmount }
+            : {})}
         />
         <div>
           <Button type="submit">{payMessages.review}</Button>
@@ -87,7 +79,12 @@ export function PreparePayment() {
           spend={{
             quote: () => quoteFee(wallet, order.tokenId),
             send: async (maxFee) =>
-              (await wallet.prepareUnsigned({ to: order.payee.code, amount: order.value }, { maxFee })).id,
+              (
+                await wallet.prepareUnsigned(
+                  { to: order.payee.code, amount: order.value, tokenId: order.tokenId },
+                  { maxFee },
+                )
+              ).id,
           }}
           label={messages.preparePayment}
           failed={messages.prepareFailed}

@@ -29,7 +29,14 @@ import type { WaitOptions } from "../payments/model/prepared-payment.ts";
 import { findNextStep, type NextStep } from "../payments/next-step.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
 import type { Payment } from "../payments/payment.ts";
-import { type Conditions, computeMaxPayment, planSweep } from "../payments/plan/output-planner.ts";
+import {
+  type Conditions,
+  computeMaxPayment,
+  type InputLimits,
+  type InputTotals,
+  listInputTotals,
+  planSweep,
+} from "../payments/plan/output-planner.ts";
 import type { MaxSpendable } from "../payments/quote.ts";
 import type { ScannedBlock } from "../scan/scanned-block.ts";
 import { type ReservedOffer, reserveSyncedOffer } from "../swaps/reserve-synced-offer.ts";
@@ -70,6 +77,12 @@ export class WalletInternals {
       atOnce: computeMaxPayment(values, conditions),
       afterMerging: planSweep(values, conditions).amount,
     };
+  }
+
+  /** Returns the value of the synced, verified outputs that one transaction can spend, without using the network. */
+  async listInputTotals(tokenId: bigint, conditions: Conditions, limits: InputLimits): Promise<InputTotals> {
+    const values = this.#core.pipeline.planner.available(tokenId).map(({ amount }) => amount.value);
+    return listInputTotals(values, conditions, limits);
   }
 
   /**

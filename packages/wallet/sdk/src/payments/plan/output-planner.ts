@@ -66,6 +66,25 @@ function* listStages(
   }
 }
 
+/** The value that a transaction can spend, for each number of merges that precede it. */
+export interface InputTotals {
+  /** The number of the account's outputs that the transaction can spend. */
+  readonly inputs: number;
+  /** The value of those outputs, indexed by the number of merges. It has at least one element, and never decreases. */
+  readonly totals: readonly bigint[];
+}
+
+/** Returns the value that a transaction with these limits can spend now, and after each merge that adds value. */
+export function listInputTotals(
+  values: readonly bigint[],
+  conditions: Conditions,
+  { maxInputs = MAX_INPUTS, otherInputs = 0 }: InputLimits,
+): InputTotals {
+  const inputs = Math.min(maxInputs, countInputSlots(conditions.txOutCount) - otherInputs);
+  const stages = [...listStages(values, conditions, { maxInputs: inputs })];
+  return { inputs, totals: stages.map(({ spendable }) => min(spendable, MAX_VALUE)) };
+}
+
 function computeMerged(inputs: readonly bigint[], fee: bigint): bigint {
   return min(sum(inputs) - fee, MAX_VALUE);
 }
