@@ -6,7 +6,7 @@ import { render } from "preact";
 import { catalogs } from "./locales/index.ts";
 import { Frame } from "./shell/frame.tsx";
 import { findServedAddress, storeApiUrl, storedApiUrl } from "./source/api-address.ts";
-import { ExplorerContext, makeExplorer } from "./source/explorer.ts";
+import { ExplorerContext, openExplorer } from "./source/explorer.ts";
 import { httpApi } from "./source/explorer-api.ts";
 import { Verifier } from "./verify/verifier.ts";
 import { startWorker } from "./verify/worker/start-worker.ts";
@@ -17,16 +17,16 @@ const [served] = await Promise.all([
   initLanguage(catalogs),
 ]);
 const verifier = new Verifier(startWorker);
-const explorer = signal(makeExplorer(httpApi(storedApiUrl() ?? served), verifier));
+const explorer = signal(openExplorer(httpApi(storedApiUrl() ?? served), verifier));
 
 function readFrom(address: string): void {
   storeApiUrl(address === served ? undefined : address);
-  explorer.value = makeExplorer(httpApi(address), verifier);
+  explorer.value = openExplorer(httpApi(address), verifier);
 }
 
 function App() {
   return (
-    <ExplorerContext value={explorer.value}>
+    <ExplorerContext value={explorer.value.value}>
       <Frame servedAddress={served} onAddress={readFrom} />
     </ExplorerContext>
   );

@@ -59,6 +59,7 @@ const status = sample.status;
 export const stories = {
   "explorer/home": story(<HomePage />),
   "explorer/home-new-blocks": story(<HomePage />, { live: [sample.nextBlock] }),
+  "explorer/home-reverted": story(<HomePage />, { wasReplaced: true }),
   "explorer/home-waiting": story(<HomePage />, { answers: { "/status": WAITING, "/blocks": WAITING } }),
   "explorer/home-behind": story(<HomePage />, {
     isLive: false,
@@ -82,6 +83,7 @@ export const stories = {
   "explorer/block": story(block),
   "explorer/block-output": story(<BlockPage index="1276883" field={["outputs", "1"]} />),
   "explorer/block-field": story(<BlockPage index="1276883" field={["outputs", "1", "memo"]} />),
+  "explorer/block-one-time-key": story(<BlockPage index="1276883" field={["outputs", "1", "targetKey"]} />),
   "explorer/block-invalid": story(block, { answers: { [`${BLOCK}/archive`]: changedBlock() } }),
   "explorer/block-checking": story(block, { answers: { [`${BLOCK}/archive`]: WAITING } }),
   "explorer/block-unchecked": story(block, { answers: { [`${BLOCK}/archive`]: unreachable } }),
@@ -110,6 +112,17 @@ export const stories = {
   }),
   "explorer/token": story(<TokenPage tokenId="1" />),
   "explorer/network": story(<NetworkPage />),
+  "explorer/network-small-quorums": story(<NetworkPage />, {
+    answers: {
+      "/network": {
+        ...sample.network,
+        nodes: sample.network.nodes.map((node) => ({
+          ...node,
+          quorumSet: { threshold: 2, members: node.quorumSet?.members.slice(0, 3) ?? [] },
+        })),
+      },
+    },
+  }),
   "explorer/network-unknown": story(<NetworkPage />, {
     answers: { "/network": { nodes: [], signers: [] }, "/network/signatures": { blocks: [], next: null } },
   }),

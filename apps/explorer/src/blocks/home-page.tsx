@@ -93,8 +93,8 @@ function chainName(chainId: string): string {
 }
 
 function LiveBlocks({ page }: { readonly page: Api.BlockPage }) {
-  const { api, answers } = useExplorer();
-  const newest = useNewestBlocks("blocks", () => new NewestBlocks(api, page));
+  const { api, answers, chain } = useExplorer();
+  const newest = useNewestBlocks("blocks", () => new NewestBlocks(api, chain, page));
   useEffect(() => {
     // The rows must not move while a return restores the scroll position.
     newest.isRead = currentVisit.peek().isReturn;

@@ -59,7 +59,7 @@ export const messages = defineMessages("blocks", {
   },
   outputMatch: {
     publicKey: (index: string) => `Output ${index}, matched by public key`,
-    targetKey: (index: string) => `Output ${index}, matched by target key`,
+    targetKey: (index: string) => `Output ${index}, matched by one-time key`,
   },
   keyImageIn: "Key image",
   inBlock: (index: string) => `In block ${index}`,
@@ -116,7 +116,7 @@ export const messages = defineMessages("blocks", {
     hash: "Hash",
     outputs: "Output",
     publicKey: "Public key",
-    targetKey: "Target key",
+    targetKey: "One-time key",
     maskedAmount: "Masked amount",
     commitment: "Commitment",
     value: "Masked value",
@@ -143,7 +143,7 @@ export const messages = defineMessages("blocks", {
   },
   explain: {
     publicKey: "Identifies this output",
-    targetKey: "One-time address that only the recipient can recognize",
+    targetKey: "The output’s target key: an address that only the recipient can recognize",
     commitment: "Commits to the amount without revealing it",
     masked: "Readable only with the recipient’s keys",
     fogHint: "Identifies the recipient to their Fog service only",

@@ -1,7 +1,8 @@
 import { Button, Field, go } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { useExplorer } from "../source/explorer.ts";
 import { messages } from "./messages.ts";
-import { toSearchQuery } from "./search-query.ts";
+import { toSearchPath, toSearchQuery } from "./search-query.ts";
 import "./search-box.css";
 
 export interface SearchBoxProps {
@@ -12,6 +13,7 @@ export interface SearchBoxProps {
 
 /** Renders a search box that accepts a block number, key or hash. Other text never leaves the field. */
 export function SearchBox({ text = "", isProminent = false }: SearchBoxProps) {
+  const { answers } = useExplorer();
   const input = useSignal(text);
   const isRejected = useSignal(false);
   return (
@@ -21,8 +23,11 @@ export function SearchBox({ text = "", isProminent = false }: SearchBoxProps) {
         onSubmit={(event) => {
           event.preventDefault();
           const query = toSearchQuery(input.value);
-          if (query !== undefined) go(`/search?q=${query}`);
-          else isRejected.value = input.value.trim() !== "";
+          isRejected.value = query === undefined && input.value.trim() !== "";
+          if (query === undefined) return;
+          // If this query's results are already shown, the navigation alone would request nothing.
+          answers.renew(toSearchPath(query));
+          go(toSearchPath(query));
         }}
       >
         <Field

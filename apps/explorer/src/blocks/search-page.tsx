@@ -8,7 +8,7 @@ import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { useAnswer } from "../source/explorer.ts";
 import { messages } from "./messages.ts";
 import { SearchBox } from "./search-box.tsx";
-import { toSearchQuery } from "./search-query.ts";
+import { toSearchPath, toSearchQuery } from "./search-query.ts";
 import { TransactionHashHelp } from "./transaction-hash-help.tsx";
 
 export interface SearchPageProps {
@@ -33,9 +33,11 @@ function NoQuery({ hasText }: { readonly hasText: boolean }) {
   return hasText ? <Redirect to="/search" /> : <p>{messages.invalidQuery}</p>;
 }
 
+const hasNoResults = ({ results }: Api.SearchAnswer) => results.length === 0;
+
 function Results({ query, kind }: { readonly query: string } & Pick<SearchPageProps, "kind">) {
-  const path = `/search?q=${query}`;
-  const answer = useAnswer(path, responses.search);
+  const path = toSearchPath(query);
+  const answer = useAnswer(path, responses.search, hasNoResults);
   return (
     <Answered answer={answer} path={path}>
       {({ results }) => {
@@ -84,7 +86,7 @@ function urlOf(result: Api.SearchResult, key: string): string {
     case "block":
       return block;
     case "output":
-      return `${block}/outputs/${result.publicKey}`;
+      return `${block}/outputs/${result.publicKey}${result.by === "targetKey" ? "/targetKey" : ""}`;
     case "keyImage":
       return `${block}/keyImages/${key}`;
   }

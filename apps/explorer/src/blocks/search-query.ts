@@ -7,8 +7,13 @@ import { parseQuery } from "@mobilecoin-ts/explorer-api/internal";
  */
 export function toSearchQuery(text: string): string | undefined {
   const parsed = parseQuery(text);
-  if (parsed === undefined || mayBeWords(text.trim())) return undefined;
-  return parsed.kind === "number" ? `${parsed.value}` : bytesToHex(parsed.value);
+  if (parsed?.kind === "number") return `${parsed.value}`;
+  return parsed === undefined || mayBeWords(text.trim()) ? undefined : bytesToHex(parsed.value);
+}
+
+/** Returns the path of a query's results, which is equal in the app and in the API. */
+export function toSearchPath(query: string): string {
+  return `/search?q=${query}`;
 }
 
 /** Detects words, such as part of a recovery phrase, whose 43 letters are also a key in unpadded base64. */

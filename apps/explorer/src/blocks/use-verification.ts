@@ -42,7 +42,7 @@ export function useVerification(block: Api.Block | undefined): Verification {
  *
  * @throws ApiFailure if a request fails, or the worker's error if verification cannot run.
  */
-async function verifyBlock({ api, verifier }: Explorer, block: Api.Block): Promise<BlockReport> {
+async function verifyBlock({ api, chain, verifier }: Explorer, block: Api.Block): Promise<BlockReport> {
   const { index } = block.header;
   const archive = `/blocks/${index}/archive`;
   const sources = [...new Set(block.metadata.map(({ source }) => source))];
@@ -55,6 +55,10 @@ async function verifyBlock({ api, verifier }: Explorer, block: Api.Block): Promi
       bytes: await api.bytes(`${archive}?source=${encodeURIComponent(source)}`),
     })),
   ]);
-  const { report } = await verifier.block({ bytes, parentFile, copies, shown: block });
+  // If the description and the files come from different chains, the check discards this page before it shows a mismatch.
+  const [{ report }] = await Promise.all([
+    verifier.block({ bytes, parentFile, copies, shown: block }),
+    chain.check(),
+  ]);
   return report;
 }

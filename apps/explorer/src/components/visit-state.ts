@@ -10,7 +10,7 @@ const MAX_VISITS = 100;
 
 /**
  * Returns a hook that creates one value per visit and name. A component that stays mounted during a navigation, such as
- * one to a block's field, takes its value to the new visit. Changing the API's URL discards all values.
+ * one to a block's field, takes its value to the new visit. Another API URL or a replaced chain discards all values.
  */
 export function defineVisitState<T extends object>(): (name: string, create: () => T) => T {
   const explorers = new WeakMap<Explorer, LruMap<Map<string, T>>>();
@@ -22,10 +22,13 @@ export function defineVisitState<T extends object>(): (name: string, create: () 
     const values = visits.get(id) ?? new Map<string, T>();
     visits.set(id, values);
 
-    const mounted = useRef<{ readonly name: string; readonly value: T }>(undefined);
-    const value = values.get(name) ?? (mounted.current?.name === name ? mounted.current.value : create());
+    const mounted = useRef<{ readonly explorer: Explorer; readonly name: string; readonly value: T }>(
+      undefined,
+    );
+    const kept = mounted.current?.explorer === explorer ? mounted.current : undefined;
+    const value = values.get(name) ?? (kept?.name === name ? kept.value : create());
     values.set(name, value);
-    mounted.current = { name, value };
+    mounted.current = { explorer, name, value };
     return value;
   };
 }

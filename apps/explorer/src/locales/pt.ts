@@ -102,7 +102,7 @@ export const catalog = {
     },
     outputMatch: {
       publicKey: (index) => `Saída ${index}, encontrada pela chave pública`,
-      targetKey: (index) => `Saída ${index}, encontrada pela chave de destino`,
+      targetKey: (index) => `Saída ${index}, encontrada pela chave de uso único`,
     },
     keyImageIn: "Imagem de chave",
     inBlock: (index) => `No bloco ${index}`,
@@ -161,7 +161,7 @@ export const catalog = {
       hash: "Hash",
       outputs: "Saída",
       publicKey: "Chave pública",
-      targetKey: "Chave de destino",
+      targetKey: "Chave de uso único",
       maskedAmount: "Quantia mascarada",
       commitment: "Compromisso",
       value: "Valor mascarado",
@@ -188,7 +188,7 @@ export const catalog = {
     },
     explain: {
       publicKey: "Identifica esta saída",
-      targetKey: "Endereço de uso único que só o destinatário reconhece",
+      targetKey: "A chave de destino da saída: um endereço que só o destinatário reconhece",
       commitment: "Fixa o valor sem revelá-lo",
       masked: "Legível só com as chaves do destinatário",
       fogHint: "Identifica o destinatário apenas para o serviço Fog dele",
@@ -274,12 +274,10 @@ export const catalog = {
       externalize: (slot) => `Bloco ${slot} decidido`,
     },
     quorum: "Conjunto de quórum",
-    ofThese: (threshold, names) => `${number(threshold)} entre ${names}`,
+    ofThese: (threshold, count, names) => `${number(threshold)} destes ${number(count)}: ${names}`,
+    numberedNode: (position) => `nó ${number(position)}`,
     alone: "Apenas este nó",
-    ofOthers: (threshold, others) =>
-      others === 1
-        ? `${number(threshold)} de 1 outro nó`
-        : `${number(threshold)} dos outros ${number(others)}`,
+    ofOthers: (threshold, others) => `${number(threshold)} dos outros ${number(others)} nós`,
     nestedSet: (text) => `(${text})`,
     enclave: "Enclave",
     unknown: "Desconhecido",
@@ -315,6 +313,10 @@ export const catalog = {
     network: "Rede",
     verify: "Verificar",
     about: "Sobre",
+    replaced: "A cadeia mudou",
+    replacedDetail:
+      "O servidor não tem mais alguns blocos que havia informado, por isso o explorador recarregou os dados. Isso é normal depois que uma devnet é revertida. Em uma rede pública, os blocos são definitivos, então compare com outro explorador.",
+    dismiss: "Fechar",
     noPage: "Esta página não existe.",
     toBlocks: "Ver últimos blocos",
     title: "Página não encontrada",

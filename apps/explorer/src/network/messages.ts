@@ -1,4 +1,5 @@
-import { defineMessages, number } from "@mobilecoin-ts/ui";
+import { number } from "@mobilecoin-ts/ui/format";
+import { defineMessages } from "@mobilecoin-ts/ui/i18n";
 
 export const messages = defineMessages("network", {
   title: "Network",
@@ -29,9 +30,12 @@ export const messages = defineMessages("network", {
     externalize: (slot: string) => `Decided block ${slot}`,
   },
   quorum: "Quorum set",
-  ofThese: (threshold: number, names: string) => `${number(threshold)} of ${names}`,
+  ofThese: (threshold: number, count: number, names: string) =>
+    `${number(threshold)} of these ${number(count)}: ${names}`,
+  numberedNode: (position: number) => `node ${number(position)}`,
   alone: "This node only",
-  ofOthers: (threshold: number, others: number) => `${number(threshold)} of the other ${number(others)}`,
+  ofOthers: (threshold: number, others: number) =>
+    `${number(threshold)} of the ${number(others)} other nodes`,
   nestedSet: (text: string) => `(${text})`,
   enclave: "Enclave",
   unknown: "Unknown",

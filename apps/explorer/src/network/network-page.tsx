@@ -3,7 +3,7 @@ import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { Code, Empty, Link, Notice, number, Section, ShortCode, Table } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { Answered } from "../components/answered.tsx";
-import { Fact, Facts } from "../components/facts.tsx";
+import { Fact, Facts, FactsContext } from "../components/facts.tsx";
 import { fieldAddress } from "../components/field-place.ts";
 import { ExplorerPage } from "../shell/explorer-page.tsx";
 import { useAnswer } from "../source/explorer.ts";
@@ -18,15 +18,15 @@ import "./network-page.css";
 const MIN_GRAPH_NODES = 3;
 const SIGNED = "/network/signatures?limit=25";
 
-/** Shows the consensus nodes with their quorum sets, enclaves and block signatures. */
-export function NetworkPage() {
+/** Shows the consensus nodes with their quorum sets, enclaves and block signatures. Marks the enclave with `measurement`. */
+export function NetworkPage({ measurement }: { readonly measurement?: string | undefined }) {
   const network = useAnswer("/network", responses.network);
   const signed = useAnswer(SIGNED, responses.signedBlockPage);
   return (
     <ExplorerPage title={messages.title}>
       <Answered answer={network} path="/network">
         {({ nodes, signers }) => (
-          <>
+          <FactsContext value={{ blockIndex: undefined, marked: measurement, wrong: [] }}>
             {nodes.length === 0 ? <Empty>{messages.none}</Empty> : <NodesPart nodes={nodes} />}
             <Section title={messages.signed}>
               <Answered answer={signed} path={SIGNED}>
@@ -34,7 +34,7 @@ export function NetworkPage() {
               </Answered>
             </Section>
             {signers.length > 0 && <SignersPart signers={signers} />}
-          </>
+          </FactsContext>
         )}
       </Answered>
     </ExplorerPage>
@@ -74,7 +74,12 @@ function EnclavesPart({ nodes }: { readonly nodes: readonly Api.NetworkNode[] })
       </p>
       <Facts>
         {enclaves.map(([mrEnclave, runBy]) => (
-          <Fact key={mrEnclave} name={messages.measurement} detail={messages.runBy(runBy.length)}>
+          <Fact
+            key={mrEnclave}
+            field={mrEnclave}
+            name={messages.measurement}
+            detail={messages.runBy(runBy.length)}
+          >
             <Code value={mrEnclave} label={messages.measurement} />
           </Fact>
         ))}

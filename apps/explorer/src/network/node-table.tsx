@@ -1,7 +1,8 @@
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
 import { number, ShortCode, Table, Verbatim, When } from "@mobilecoin-ts/ui";
 import { messages } from "./messages.ts";
-import { decidesAlone, nodeNumbers } from "./quorum.ts";
+import { nodeNumbers } from "./quorum.ts";
+import { describeQuorumSet } from "./quorum-text.ts";
 
 /** Renders a table of the nodes, with their quorum sets and sync progress. */
 export function NodeTable({ nodes }: { readonly nodes: readonly Api.NetworkNode[] }) {
@@ -32,8 +33,7 @@ export function NodeTable({ nodes }: { readonly nodes: readonly Api.NetworkNode[
         {
           title: messages.quorum,
           cell: ({ node, quorumSet }) =>
-            quorumSet &&
-            (decidesAlone(node, quorumSet) ? messages.alone : quorumText(quorumSet, node, numbers)),
+            quorumSet && <span class="node-quorum">{describeQuorumSet(node, quorumSet, nodes)}</span>,
         },
         {
           title: messages.enclave,
@@ -66,24 +66,4 @@ function stateOf({ isReachable, progress, heardAt }: Api.NetworkNode) {
   // The externalize phase refers to the last slot. All other phases refer to the next one.
   const slot = BigInt(lastSlot) + (phase === "externalize" ? 0n : 1n);
   return messages.phases[phase as keyof typeof messages.phases](number(slot));
-}
-
-/** Formats a quorum set using node numbers, as in `3 of 2, 4, 5`. The common case of all other nodes is abbreviated. */
-function quorumText(
-  { threshold, members }: Api.QuorumSet,
-  node: string,
-  numbers: ReadonlyMap<string, number>,
-): string {
-  const others = members.flatMap((member) =>
-    member.kind === "node" && member.node !== node ? member.node : [],
-  );
-  if (others.length === members.length && others.length === numbers.size - 1 && others.length > 2) {
-    return messages.ofOthers(threshold, others.length);
-  }
-  const names = members.map((member) =>
-    member.kind === "node"
-      ? `${numbers.get(member.node) ?? member.node}`
-      : messages.nestedSet(quorumText(member.set, node, numbers)),
-  );
-  return messages.ofThese(threshold, names.join(", "));
 }

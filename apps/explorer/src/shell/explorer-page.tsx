@@ -1,6 +1,8 @@
-import { Page, type PageProps } from "@mobilecoin-ts/ui";
+import { Button, Notice, Page, type PageProps } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { SearchBox } from "../blocks/search-box.tsx";
+import { useExplorer } from "../source/explorer.ts";
+import { messages } from "./messages.ts";
 
 export interface ExplorerPageProps extends Omit<PageProps, "wide"> {
   /** Replaces the default search box. */
@@ -9,9 +11,19 @@ export interface ExplorerPageProps extends Omit<PageProps, "wide"> {
 
 /** Renders a wide page that starts with the search box. */
 export function ExplorerPage({ search = <SearchBox />, children, ...page }: ExplorerPageProps) {
+  const { wasReplaced } = useExplorer().chain;
   return (
     <Page {...page} wide>
       {search}
+      {wasReplaced.value && (
+        <Notice
+          tone="lagging"
+          title={messages.replaced}
+          action={<Button onClick={() => (wasReplaced.value = false)}>{messages.dismiss}</Button>}
+        >
+          {messages.replacedDetail}
+        </Notice>
+      )}
       {children}
     </Page>
   );

@@ -16,12 +16,14 @@ import { TokensPage } from "../tokens/tokens-page.tsx";
 import { ExplorerPage } from "./explorer-page.tsx";
 import { messages } from "./messages.ts";
 import { Places } from "./places.tsx";
+import { useChainChecks } from "./use-chain-checks.ts";
 import { useFileDrop } from "./use-file-drop.ts";
 import "./frame.css";
 
 /** Renders the navigation and the page for the current URL. Files can be dropped on any page. */
 export function Frame(about: AboutPageProps) {
-  const { verifier, answers } = useExplorer();
+  const { verifier, answers, chain } = useExplorer();
+  useChainChecks(chain);
   useEffect(() => {
     const renew = () => answers.renewFailed();
     addEventListener("online", renew);
@@ -80,7 +82,7 @@ function CurrentPage({ about, file }: CurrentPageProps) {
       if (NUMBER.test(thing)) return <TokenPage key={thing} tokenId={`${BigInt(thing)}`} />;
       break;
     case "network":
-      return <NetworkPage />;
+      return <NetworkPage measurement={thing} />;
     case "verify":
       return <>{file}</>;
     case "about":

@@ -1,5 +1,6 @@
 import type { BlockSummary } from "@mobilecoin-ts/explorer-api/types";
 import { expect, test } from "vitest";
+import { ChainWatch } from "./chain-watch.ts";
 import type { ExplorerApi, LiveListener } from "./explorer-api.ts";
 import { NewestBlocks } from "./newest-blocks.ts";
 
@@ -32,11 +33,13 @@ function chain() {
 }
 
 const first = { blocks: [block(3), block(2)], next: "2" };
+const createList = (api: ExplorerApi) =>
+  new NewestBlocks(api, new ChainWatch(api, { onGrow() {}, onReplace() {} }), first);
 const shown = ({ rows }: NewestBlocks) => rows.value.map(({ index }) => Number(index));
 
 test("prepends new blocks, and holds them back while the user is reading", () => {
   const { api, tell, isHeard } = chain();
-  const newest = new NewestBlocks(api, first);
+  const newest = createList(api);
   const stop = newest.listen();
   tell(4);
   expect(shown(newest)).toEqual([4, 3, 2]);
@@ -53,7 +56,7 @@ test("prepends new blocks, and holds them back while the user is reading", () =>
 
 test("appends older blocks, and reloads the list after a gap", async () => {
   const { api, tell } = chain();
-  const newest = new NewestBlocks(api, first);
+  const newest = createList(api);
   newest.listen();
   await newest.more();
   expect([shown(newest), newest.hasMore.value]).toEqual([[3, 2, 1, 0], false]);
@@ -63,7 +66,7 @@ test("appends older blocks, and reloads the list after a gap", async () => {
 });
 
 test("keeps the rows that the user is reading, however many blocks it has missed", () => {
-  const newest = new NewestBlocks(chain().api, first);
+  const newest = createList(chain().api);
   newest.isRead = true;
   newest.add([block(4), block(3)]);
   newest.add([block(90), block(89)]);

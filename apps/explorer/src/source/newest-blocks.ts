@@ -1,6 +1,7 @@
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
 import type { BlockPage, BlockSummary } from "@mobilecoin-ts/explorer-api/types";
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
+import type { ChainWatch } from "./chain-watch.ts";
 import { ApiFailure, type ExplorerApi } from "./explorer-api.ts";
 
 export const INITIAL_ROW_COUNT = 25;
@@ -10,15 +11,19 @@ const MAX_LIVE_ROWS = 200;
 /** A live list of the latest blocks. While the user is reading, new blocks are queued so that the rows do not move. */
 export class NewestBlocks {
   readonly #api: ExplorerApi;
+  readonly #chain: ChainWatch;
   readonly #rows = signal<readonly BlockSummary[]>([]);
   readonly #waiting = signal<readonly BlockSummary[]>([]);
   readonly #isLive = signal<boolean | undefined>(undefined);
   readonly #hasMore = signal(true);
   #isRead = false;
+  /** The number of times that the live connection has opened or dropped. */
+  #changeCount = 0;
 
   /** @param first The most recent page. */
-  constructor(api: ExplorerApi, first: BlockPage) {
+  constructor(api: ExplorerApi, chain: ChainWatch, first: BlockPage) {
     this.#api = api;
+    this.#chain = chain;
     this.#rows.value = first.blocks;
     this.#hasMore.value = first.next !== null;
   }
@@ -28,9 +33,7 @@ export class NewestBlocks {
     this.#isLive.value = undefined;
     return this.#api.listen(this.newestIndex.peek() ?? "0", {
       onBlock: (block) => this.#hear(block),
-      onChange: (isLive) => {
-        this.#isLive.value = isLive;
-      },
+      onChange: (isOpen) => void this.#showConnection(isOpen),
     });
   }
 
@@ -49,7 +52,7 @@ export class NewestBlocks {
     Number(BigInt(this.newestIndex.value ?? -1) - BigInt(this.#rows.value[0]?.index ?? -1)),
   );
 
-  /** Whether the live connection is open, or undefined until the first attempt finishes. */
+  /** Whether the list is following the chain, or undefined until the first attempt finishes. */
   get isLive(): ReadonlySignal<boolean | undefined> {
     return this.#isLive;
   }
@@ -105,7 +108,16 @@ export class NewestBlocks {
     return Math.max(MAX_LIVE_ROWS, this.#rows.value.length);
   }
 
+  async #showConnection(isOpen: boolean): Promise<void> {
+    this.#changeCount += 1;
+    const changeCount = this.#changeCount;
+    // The server may have returned with another chain.
+    const isLive = isOpen && (await this.#chain.confirm(this.#waiting.peek()[0] ?? this.#rows.peek()[0]));
+    if (changeCount === this.#changeCount) this.#isLive.value = isLive;
+  }
+
   #hear(block: BlockSummary): void {
+    void this.#chain.check();
     if (BigInt(block.index) > BigInt(this.newestIndex.value ?? -1) + 1n) void this.#reload();
     else this.add([block]);
   }

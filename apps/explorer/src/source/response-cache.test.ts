@@ -19,6 +19,7 @@ function api(...line: readonly unknown[]): ExplorerApi & { asked: number } {
 }
 
 const missing = new ApiFailure("NotFound", "there is none");
+const unreachable = new ApiFailure("Unreachable", "no response");
 
 test("sends no request until a path is watched, then shares one request among watchers", async () => {
   const source = api("first");
@@ -31,14 +32,24 @@ test("sends no request until a path is watched, then shares one request among wa
   for (const end of leave) end();
 });
 
-test("keeps the previous value if a refresh fails", async () => {
-  const answers = new Answers(api("first", missing, "third"));
+test("keeps the previous value if a refresh fails, unless the server no longer has it", async () => {
+  const answers = new Answers(api("first", unreachable, "third", missing));
   const answer = answers.at("/status", responses.status);
   const leave = answers.watch("/status");
   await expect.poll(() => answer.value.state).toBe("here");
   answers.renew("/status");
-  await expect.poll(() => answer.value).toEqual({ state: "here", value: "first", failure: missing });
+  await expect.poll(() => answer.value).toEqual({ state: "here", value: "first", failure: unreachable });
   answers.renew("/status");
   await expect.poll(() => answer.value).toEqual({ state: "here", value: "third" });
+  answers.renew("/status");
+  await expect.poll(() => answer.value).toEqual({ state: "failed", failure: missing });
   leave();
+});
+
+test("repeats a request that found nothing if the chain grew while it was pending", async () => {
+  const answers = new Answers(api(missing, "found"));
+  const answer = answers.at("/blocks/4", responses.block);
+  answers.watch("/blocks/4");
+  answers.renewMissing();
+  await expect.poll(() => answer.value).toEqual({ state: "here", value: "found" });
 });

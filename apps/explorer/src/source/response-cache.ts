@@ -13,6 +13,8 @@ export type Answer<T> =
 interface Asked {
   readonly answer: Signal<Answer<unknown>>;
   readonly ask: () => Promise<unknown>;
+  /** Returns whether the server found nothing, which a new block can change. */
+  readonly isMissing: () => boolean;
   /** The number of views that display this response. */
   watchers: number;
   isLoading: boolean;
@@ -32,18 +34,32 @@ export class Answers {
   readonly #api: ExplorerApi;
   readonly #asked = new LruMap<Asked>(CACHE_CAPACITY);
   readonly #watched = new Set<Asked>();
+  readonly #onResponse: () => void;
+  /** The number of calls to `renewMissing`, by which a request detects that the chain grew while it was pending. */
+  #growthCount = 0;
 
-  constructor(api: ExplorerApi) {
+  /** @param onResponse Called whenever a request has finished. */
+  constructor(api: ExplorerApi, onResponse = () => {}) {
     this.#api = api;
+    this.#onResponse = onResponse;
   }
 
-  /** Returns a signal for the response at `path`. No request is sent until `watch` is called. */
-  at<T>(path: string, schema: ZodMiniType<T, T>): ReadonlySignal<Answer<T>> {
+  /**
+   * Returns a signal for the response at `path`. No request is sent until `watch` is called.
+   *
+   * @param isEmpty Recognizes a successful response that found nothing. Like a 404, it is renewed when the chain grows.
+   */
+  at<T>(path: string, schema: ZodMiniType<T, T>, isEmpty?: (value: T) => boolean): ReadonlySignal<Answer<T>> {
     let asked = this.#asked.get(path);
     if (asked === undefined) {
-      const answer = signal<Answer<unknown>>({ state: "waiting" });
+      const answer = signal<Answer<T>>({ state: "waiting" });
       const ask = () => this.#api.get(path, schema);
-      asked = { answer, ask, watchers: 0, isLoading: false, failures: 0, timer: undefined };
+      const isMissing = () => {
+        const current = answer.peek();
+        if (current.state === "here") return isEmpty?.(current.value) === true;
+        return current.state === "failed" && current.failure.code === "NotFound";
+      };
+      asked = { answer, ask, isMissing, watchers: 0, isLoading: false, failures: 0, timer: undefined };
       this.#asked.set(path, asked);
     }
     // Every value in the signal has been validated against the schema.
@@ -80,17 +96,25 @@ export class Answers {
     for (const asked of this.#watched) if (asked.failures > 0) void this.#ask(asked);
   }
 
+  /** Repeats the watched requests that found nothing. Call this when the chain has grown. */
+  renewMissing(): void {
+    this.#growthCount += 1;
+    for (const asked of this.#watched) if (asked.isMissing()) void this.#ask(asked);
+  }
+
   async #ask(asked: Asked): Promise<void> {
     if (asked.isLoading) return;
     clearTimeout(asked.timer);
     asked.isLoading = true;
+    const growthCount = this.#growthCount;
     try {
       asked.answer.value = { state: "here", value: await asked.ask() };
       asked.failures = 0;
     } catch (failure) {
       if (!(failure instanceof ApiFailure)) throw failure;
       const before = asked.answer.peek();
-      asked.answer.value = before.state === "here" ? { ...before, failure } : { state: "failed", failure };
+      const isStale = before.state === "here" && failure.code !== "NotFound";
+      asked.answer.value = isStale ? { ...before, failure } : { state: "failed", failure };
       if (failure.retryable && asked.watchers > 0) {
         const pause = growingPause(asked.failures + 1, INITIAL_BACKOFF_MS, MAX_BACKOFF_MS);
         asked.failures += 1;
@@ -99,5 +123,7 @@ export class Answers {
     } finally {
       asked.isLoading = false;
     }
+    this.#onResponse();
+    if (growthCount !== this.#growthCount && asked.isMissing()) void this.#ask(asked);
   }
 }

@@ -1,7 +1,7 @@
 import type { BlockSummary } from "@mobilecoin-ts/explorer-api/types";
 import type { ComponentChildren } from "preact";
-import { useRef } from "preact/hooks";
-import { type Explorer, ExplorerContext, makeExplorer } from "../source/explorer.ts";
+import { useState } from "preact/hooks";
+import { ExplorerContext, openExplorer } from "../source/explorer.ts";
 import { ApiFailure, type ExplorerApi } from "../source/explorer-api.ts";
 import { sampleBlock } from "../verify/sample-block.ts";
 import { Verifier } from "../verify/verifier.ts";
@@ -35,17 +35,25 @@ export interface SampleExplorerProps {
   /** The blocks to emit as live events. */
   readonly live?: readonly BlockSummary[];
   readonly isLive?: boolean;
+  readonly wasReplaced?: boolean;
   readonly children: ComponentChildren;
 }
 
 /** Provides an explorer that serves canned responses and needs no server. */
-export function SampleExplorer({ answers = {}, live = [], isLive = true, children }: SampleExplorerProps) {
-  const explorer = useRef<Explorer>(undefined);
-  explorer.current ??= makeExplorer(
-    sampleApi({ ...ANSWERS, ...answers }, live, isLive),
-    new Verifier(startLocalWorker),
-  );
-  return <ExplorerContext value={explorer.current}>{children}</ExplorerContext>;
+export function SampleExplorer({
+  answers = {},
+  live = [],
+  isLive = true,
+  wasReplaced = false,
+  children,
+}: SampleExplorerProps) {
+  const [explorer] = useState(() => {
+    const api = sampleApi({ ...ANSWERS, ...answers }, live, isLive);
+    const opened = openExplorer(api, new Verifier(startLocalWorker)).peek();
+    opened.chain.wasReplaced.value = wasReplaced;
+    return opened;
+  });
+  return <ExplorerContext value={explorer}>{children}</ExplorerContext>;
 }
 
 function sampleApi(answers: SampleAnswers, live: readonly BlockSummary[], isLive: boolean): ExplorerApi {

@@ -5,6 +5,8 @@ const KEY_LENGTH = 32;
 /** The tag and length that precede a key in its protobuf message, which the wallet service returns for many keys. */
 const PROTOBUF_PREFIX = Uint8Array.of(0x0a, KEY_LENGTH);
 const MAX_U64 = 2n ** 64n - 1n;
+/** The text that may precede a block's index, without spaces: "block" in the explorer's languages, "number" and "#". */
+const BLOCK_LABEL = /^(?:block|bloque|bloco|bloc)?(?:number|index|height|n[or]\.?|n\.?[°º])?:?#?/i;
 
 type Understood =
   | { readonly kind: "number"; readonly value: bigint }
@@ -12,8 +14,11 @@ type Understood =
 
 /** Parses a query as a block index or as a 32-byte key, which may be wrapped in a protobuf message. */
 export function parseQuery(query: string): Understood | undefined {
-  const text = query.replace(/[\s"'`]/g, "");
-  const digits = text.replace(/^#/, "").replace(/(?<=\d)[.,_](?=\d{3}(?!\d))/g, "");
+  const text = query.replace(/[\s"'`“”‘’]/g, "");
+  const digits = text
+    .replace(BLOCK_LABEL, "")
+    .replace(/[.,;:]$/, "")
+    .replace(/(?<=\d)[.,_](?=\d{3}(?!\d))/g, "");
   if (/^\d{1,20}$/.test(digits)) {
     const value = BigInt(digits);
     return value <= MAX_U64 ? { kind: "number", value } : undefined;
