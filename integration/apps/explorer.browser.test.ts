@@ -207,6 +207,34 @@ describe("the explorer in a browser", () => {
     expect((await table.boundingBox())?.y).toBe(top);
   });
 
+  test("finds a block that did not exist at the first search, or behind Next block", async () => {
+    await using visitor = await context.newPage();
+    const next = ledger.blockCount();
+    await visitor.goto(`${url}#/blocks`);
+    await typeInto(visitor.getByRole("searchbox"), `Block ${next}`);
+    await visitor.keyboard.press("Enter");
+    await visitor.getByText("No results").waitFor();
+    await Promise.all([visitor.waitForRequest(/\/search\?/), visitor.getByRole("searchbox").press("Enter")]);
+
+    node.pay();
+    await visitor.getByRole("heading", { name: `Block ${next}`, level: 1 }).waitFor();
+    await visitor.getByRole("link", { name: "Next block" }).click();
+    await visitor.getByText(`Block ${next + 1n} doesn’t exist yet`).waitFor();
+    node.pay();
+    await visitor.getByText("Verified in your browser").waitFor();
+  });
+
+  test("flags a description with another ID as invalid, and not as a reverted chain", async () => {
+    await using visitor = await context.newPage();
+    await visitor.route("**/api/v1/blocks/2", async (route) => {
+      const block = await (await route.fetch()).json();
+      await route.fulfill({ json: { ...block, header: { ...block.header, id: "00".repeat(32) } } });
+    });
+    await visitor.goto(`${url}#/blocks/2`);
+    await visitor.locator(".datum[data-wrong]").waitFor();
+    expect(await visitor.getByText("The chain has changed").count()).toBe(0);
+  });
+
   describe("Back", () => {
     beforeAll(async () => {
       for (let i = 0; i < 60; i++) node.mint(1n);

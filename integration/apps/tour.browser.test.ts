@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { commandDevnet, devnetStatus, type NetworkCommand } from "@mobilecoin-ts/devnet";
 import type * as Api from "@mobilecoin-ts/explorer-api/types";
@@ -6,6 +5,7 @@ import { localNetwork } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
+import { pasteInto } from "../../testkit/browser/typing.ts";
 import { TourPage } from "./tour-page.ts";
 
 const ALL_DONE = "done done done done done done";
@@ -48,12 +48,15 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
     await address.waitFor({ state: "hidden" });
   });
 
-  test("ends with guides that exist, and a link to the wallet", async () => {
-    const next = tour.page.getByRole("region", { name: "What to do next" });
-    const guides = await next.locator("li code").allTextContents();
-    expect(guides).toHaveLength(2);
-    expect(guides.filter((path) => !existsSync(new URL(`../../${path}`, import.meta.url)))).toEqual([]);
-    expect(await next.getByRole("link").getAttribute("href")).toBe("/wallet/");
+  test("ends with links to both guides and the wallet", async () => {
+    const links = tour.page.getByRole("region", { name: "What to do next" }).getByRole("link");
+    const urls = await links.evaluateAll((all: HTMLAnchorElement[]) => all.map(({ href }) => href));
+    const pages = await Promise.all(urls.map(async (url) => (await fetch(url)).text()));
+    expect(pages).toEqual([
+      expect.stringContaining("<title>Tutorial: build a wallet"),
+      expect.stringContaining('<script type="module"'),
+      expect.stringContaining("<title>Run Fog"),
+    ]);
   });
 
   test.each([
@@ -70,7 +73,6 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
     const block: Api.Block = await (await fetch(new URL(`/api/v1/blocks/${index}`, apps.wallet))).json();
     const shown = tour.step("block");
     expect(await shown.getByRole("heading").textContent()).toBe(`Block ${index}`);
-    expect(await shown.getByRole("link").getAttribute("href")).toBe(`/explorer/#/blocks/${index}`);
     await shown.getByText("Signed by 3 of 3 validators").waitFor();
     expect(block.keyImages).toEqual([await tour.readHex("validators", "Key image")]);
     expect(block.outputs).toContainEqual(
@@ -95,15 +97,61 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
     }
   });
 
-  test("waits for a stopped ingest, and shows Bob nothing until it returns", async () => {
+  test.each([
+    ["block", "one-time key", "Open in the explorer", "One-time key"],
+    ["block", "masked value", "masked value", "Masked value"],
+    ["validators", "Key image", "Key image", "1"],
+    ["validators", "Attested enclave", "Attested enclave", "Measurement"],
+    ["ingest", "Fog hint", "Fog hint", "Fog hint"],
+  ])("links the %s step's %s to its row, and Back keeps the payment", async (step, name, link, term) => {
+    const { page } = tour;
+    const value = (await tour.readHex(step, name)) ?? "";
+    const before = await page.locator(".stage").textContent();
+    await tour.step(step).getByRole("link", { name: link }).click();
+    const row = page.locator(".datum[data-marked]");
+    expect(await row.locator("dt").textContent()).toBe(term);
+    expect(await row.locator("dd").textContent()).toContain(value.slice(0, 8));
+    await page.waitForFunction(() => {
+      const box = document.querySelector(".datum[data-marked]")?.getBoundingClientRect();
+      return box !== undefined && box.top >= 0 && box.bottom <= innerHeight;
+    });
+
+    await page.goBack();
+    await tour.readBalances();
+    expect(await page.locator(".stage").textContent()).toBe(before);
+  });
+
+  test.each([
+    ["block", "one-time key"],
+    ["validators", "Key image"],
+  ])("copies the %s step's whole %s, which the explorer finds", async (step, name) => {
+    const { page } = tour;
+    await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await page.bringToFront();
+    await tour.step(step).getByRole("button", { name }).click();
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    expect(copied).toBe(await tour.readHex(step, name));
+
+    await using explorer = await page.context().newPage();
+    await explorer.goto(new URL("/explorer/", apps.wallet).href);
+    await pasteInto(explorer.getByRole("searchbox"), copied);
+    await explorer.keyboard.press("Enter");
+    expect(await explorer.locator(".datum[data-marked] code").textContent()).toBe(copied);
+  });
+
+  test("waits for a stopped ingest, also across a reload, and shows Bob nothing until it returns", async () => {
     await command({ command: "fail-fog", fault: "ingest-outage" });
     await tour.button.click();
     await tour.step("ingest").getByText("Waiting for Fog ingest").waitFor();
     expect(await tour.readStates()).toBe("done done done done waiting idle");
     expect(await tour.phone("Bob").getByText("Received").count()).toBe(2);
+    await tour.page.reload();
+    await tour.step("ingest").getByText("Waiting for Fog ingest").waitFor();
     await command({ command: "heal" });
+    await tour.phone("Alice").getByText("Paid").nth(2).waitFor();
     expect(await tour.finish()).toBe("37.5 MOB");
     expect(await tour.phone("Bob").getByText("Received").count()).toBe(3);
+    expect(await tour.readStates()).toBe(ALL_DONE);
   });
 
   test("pays with one validator stopped, and waits with two", async () => {

@@ -64,6 +64,7 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
 
     await first.page.reload();
     expect(await first.readBalances()).toEqual(["87.4996 MOB", "12.5 MOB"]);
+    expect(await first.readStates()).toBe("done done done done done done");
     expect(await first.pay()).toBe("25 MOB");
   });
 
@@ -119,8 +120,20 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
     await command({ command: "snapshot", name: "start" });
     await using tour = await open();
     await tour.pay();
+    await using explorer = await (await apps.newVisitor()).newPage();
+    await explorer.goto(new URL("/explorer/", apps.wallet).href);
+    const live = explorer.getByText("Live", { exact: true });
+    await live.waitFor();
+    const readLatest = async () => Number(await explorer.locator(".chain-stats-block").textContent());
+    const latest = await readLatest();
+
     await command({ command: "revert", name: "start" });
+    await explorer.getByText("The chain has changed").waitFor();
+    await live.waitFor();
+    // The faucet's block and the payment's are gone.
+    expect(await readLatest()).toBe(latest - 2);
     await tour.pay();
+    expect(await tour.phone("Bob").getByText("Received").count()).toBe(1);
     expect(await tour.readBalances()).toEqual(["87.4996 MOB", "12.5 MOB"]);
 
     await stopDevnet(apps.dataDir);

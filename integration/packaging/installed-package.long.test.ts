@@ -75,6 +75,11 @@ describe("the installed package", () => {
     }
   });
 
+  test.each(["tutorial", "run-fog"])("serves the tour's guide %s", async (name) => {
+    const page = await fetch(new URL(`/guides/${name}.html`, network.url));
+    expect(await page.text()).toContain("Back to the tour");
+  });
+
   test("serves the web wallet through a gateway", async () => {
     const command = `exec node_modules/.bin/mobilecoin gateway --listen-port 0 --network ${network.url}`;
     await using gateway = startShell(command, { cwd: directory, env: onNode(node.oldest) });

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { dirname, join } from "node:path";
 import { renameWithRetrySync } from "@mobilecoin-ts/runtime/internal/rename";
 import { Bundler } from "./bundler.ts";
+import { renderGuides } from "./guides.ts";
 import { licencesOf } from "./licences.ts";
 import { HEADERS_FILE, PAGE_POLICY_META } from "./policy.ts";
 
@@ -23,10 +24,11 @@ export async function buildApp(name: AppName, folder: string): Promise<readonly 
   const bundler = new Bundler(root);
   const { files, inputs } = bundler;
   const { script, sheet, imports } = await bundler.bundlePage(`${source}/src/main.tsx`);
-  const read = (path: string): Buffer => {
-    inputs.add(`${source}/${path}`);
-    return readFileSync(join(root, source, path));
+  const readInput = (path: string): Buffer => {
+    inputs.add(path);
+    return readFileSync(join(root, path));
   };
+  const read = (path: string) => readInput(`${source}/${path}`);
   files.set(
     "index.html",
     read("index.html")
@@ -41,6 +43,10 @@ export async function buildApp(name: AppName, folder: string): Promise<readonly 
       ),
   );
   for (const file of readdirSync(join(root, source, "static"))) files.set(file, read(`static/${file}`));
+  if (name === "tour") {
+    const guides = await renderGuides((path) => readInput(path).toString(), sheet);
+    for (const [path, page] of guides) files.set(path, page);
+  }
   const serviceWorker = `${source}/src/service-worker.ts`;
   if (existsSync(join(root, serviceWorker))) {
     const kept = [...files].map(([path, content]) => [path === "index.html" ? "" : path, hashOf(content)]);

@@ -18,7 +18,9 @@ const TOOLS = [
   "package.json",
   "node_modules/esbuild/package.json",
   "node_modules/rolldown/package.json",
-  ...["build-app", "bundler", "licences", "policy"].map((name) => `scripts/apps/${name}.ts`),
+  "node_modules/vitepress/package.json",
+  "scripts/package/documentation.ts",
+  ...["build-app", "bundler", "guides", "licences", "policy"].map((name) => `scripts/apps/${name}.ts`),
 ];
 
 /** The inputs of an app's last build. */

@@ -1,7 +1,6 @@
-/**
- * Renders what to do after the tour. A devnet does not serve the manual, and a page cannot link to a local file, so the
- * guides are named by their paths, which are equal in a clone and in the installed package.
- */
+import "./guide.css";
+
+/** Renders what to do after the tour. `scripts/apps/guides.ts` builds both guides into this app. */
 export function NextSteps() {
   return (
     <section class="next" aria-labelledby="next-title">
@@ -10,7 +9,7 @@ export function NextSteps() {
         <li>
           <h3>Build an app</h3>
           <p>The tutorial creates a wallet, sends a payment and receives one on this network.</p>
-          <code>packages/wallet/sdk/README.md</code>
+          <a href="/guides/tutorial.html">Open the tutorial</a>
         </li>
         <li>
           <h3>Try the wallet</h3>
@@ -20,13 +19,9 @@ export function NextSteps() {
         <li>
           <h3>Run Fog</h3>
           <p>Start your own Fog, which finds payments for your users’ phones.</p>
-          <code>docs/operators/fog-quick-start.md</code>
+          <a href="/guides/run-fog.html">Open the Fog guide</a>
         </li>
       </ul>
-      <p class="quiet small">
-        Both guides are files on this machine. In a clone, <code>npm run docs</code> serves them as a site. If
-        you installed the package, <code>mobilecoin --help</code> prints the directory that contains them.
-      </p>
     </section>
   );
 }

@@ -34,7 +34,7 @@ function PathStep({ step, progress, session }: PathProps & { readonly step: Step
       <div class="hop-heading">
         <h2>{blockIndex === undefined ? name : `${name} ${blockIndex}`}</h2>
         <span class="hop-role">{role}</span>
-        {isDone && (
+        {isDone && state.time !== undefined && (
           <span class="hop-time">
             at <strong>{formatSeconds(state.time)}</strong>
           </span>
@@ -49,7 +49,9 @@ function PathStep({ step, progress, session }: PathProps & { readonly step: Step
         {privacy[0]} <strong>{privacy[1]}</strong>
       </p>
       <div class="hop-result">
-        {isDone && <StepValues step={step} progress={progress} session={session} />}
+        {isDone && (
+          <StepValues step={step} progress={progress} validatorCount={session.description.validatorCount} />
+        )}
         <p class="hop-waiting" role="status">
           {state.kind === "waiting" && `Waiting for ${service}${state.reason ? `: ${state.reason}` : "…"}`}
         </p>

@@ -63,7 +63,7 @@ export function BobPhone({ tour, payments }: PhoneProps) {
         </li>
       ),
   );
-  const time = payments.at(-1)?.times.view;
+  const time = payments.at(-1)?.times.view ?? undefined;
   return (
     <PhoneFrame owner="Bob" balance={tour.session.value?.bob.balance.value} bubbles={bubbles}>
       <p class="quiet small" role="status">

@@ -7,7 +7,13 @@ export function formatSeconds(milliseconds: number): string {
 }
 
 /** Renders a named value in a description list. */
-export function Value({ name, children }: { readonly name: string; readonly children: ComponentChildren }) {
+export function Value({
+  name,
+  children,
+}: {
+  readonly name: ComponentChildren;
+  readonly children: ComponentChildren;
+}) {
   return (
     <div>
       <dt>{name}</dt>

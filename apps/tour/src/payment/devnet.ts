@@ -15,8 +15,9 @@ export interface Description {
 /** The public facts about an output and its block. Keys and the hint are in hex. */
 export interface PublicOutput {
   readonly blockIndex: string;
+  readonly publicKey: string;
   readonly targetKey: string;
-  readonly maskedAmount: string | undefined;
+  readonly maskedAmount?: string | undefined;
   readonly fogHint: string;
   readonly signatureCount: number;
   /** Whether every validator's ledger has the block, so that no more signatures will appear. */
@@ -56,7 +57,15 @@ export async function findOutput(publicKey: string): Promise<PublicOutput | unde
   if (output === undefined) return undefined;
   const { targetKey, maskedAmount, fogHint } = output;
   const signatureCount = signatures.filter(({ isValid }) => isValid).length;
-  return { blockIndex, targetKey, maskedAmount: maskedAmount?.value, fogHint, signatureCount, isComplete };
+  return {
+    blockIndex,
+    publicKey,
+    targetKey,
+    maskedAmount: maskedAmount?.value,
+    fogHint,
+    signatureCount,
+    isComplete,
+  };
 }
 
 /** Returns whether Fog ingest has processed a block. */

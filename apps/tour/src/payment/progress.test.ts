@@ -15,6 +15,12 @@ test("never dates a step after a later one", () => {
   expect(findStepState(progress, "ingest")).toEqual({ kind: "done", time: 75 });
 });
 
+test("shows no time for a step that finished after the page was left", () => {
+  const progress = { times: { block: 70, ingest: null } };
+  expect(findStepState(progress, "block")).toEqual({ kind: "done", time: 70 });
+  expect(findStepState(progress, "ingest")).toEqual({ kind: "done", time: undefined });
+});
+
 test("waits only at the service that failed, and nowhere during funding or after a failure", () => {
   const problem = { step: "view", message: "unreachable" } as const;
   expect(listStates({ times: { report: 0 }, problem })).toBe("done idle idle idle idle waiting");

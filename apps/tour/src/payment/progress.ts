@@ -15,9 +15,21 @@ export interface Problem {
   readonly message: string;
 }
 
+/** The values with which the page follows a submitted payment, also after a reload. */
+export interface Submitted {
+  /** The public key of Bob's output, in hex. */
+  readonly publicKey: string;
+  readonly receipt: string;
+}
+
 export interface Progress {
-  /** When the page observed each step's completion, in milliseconds since the payment started. */
-  readonly times: Readonly<Partial<Record<Step, number | undefined>>>;
+  /**
+   * When the page observed each step's completion, in milliseconds since the payment started. The time is null if the
+   * page was left before then.
+   */
+  readonly times: Readonly<Partial<Record<Step, number | null | undefined>>>;
+  /** The measurement of the enclave that a phone attested for each step. */
+  readonly enclaves?: Readonly<Partial<Record<Step, string | undefined>>>;
   /** The step that the faucet's payment to Alice is waiting for. Her own payment starts afterwards. */
   readonly funding?: Step | undefined;
   readonly faucetError?: string | undefined;
@@ -26,7 +38,8 @@ export interface Progress {
   readonly ringBytes?: number;
   readonly proposalBytes?: number;
   readonly queryBytes?: number;
-  readonly transaction?: { readonly fee: bigint | undefined; readonly keyImages: readonly string[] };
+  readonly transaction?: { readonly fee?: bigint | undefined; readonly keyImages: readonly string[] };
+  readonly submitted?: Submitted;
   readonly output?: PublicOutput;
   /** The amount that Bob's wallet has verified against the receipt. */
   readonly received?: bigint;
@@ -39,7 +52,7 @@ export interface Progress {
 export type StepState =
   | { readonly kind: "idle" }
   | { readonly kind: "waiting"; readonly reason: string | undefined }
-  | { readonly kind: "done"; readonly time: number };
+  | { readonly kind: "done"; readonly time: number | undefined };
 
 /** Returns the state of a step. Before the first payment, `progress` is undefined. */
 export function findStepState(progress: Progress | undefined, step: Step): StepState {
@@ -49,6 +62,7 @@ export function findStepState(progress: Progress | undefined, step: Step): StepS
   if (isActive && problem?.step === step) return { kind: "waiting", reason: problem.message };
 
   const own = times[step];
+  if (own === null) return { kind: "done", time: undefined };
   if (own !== undefined) {
     // The page polls for some steps, so it can notice a later one first. This step had finished by then.
     const later = STEPS.slice(STEPS.indexOf(step)).map((name) => times[name] ?? own);

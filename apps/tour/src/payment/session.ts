@@ -7,7 +7,7 @@ export class Session {
   readonly alice: Phone;
   readonly bob: Phone;
   readonly description: Description;
-  onBobEvent: ((event: WalletEvent) => void) | undefined;
+  readonly bobListeners = new Set<(event: WalletEvent) => void>();
   readonly #ending: AbortController;
 
   private constructor(alice: Phone, bob: Phone, description: Description, ending: AbortController) {
@@ -38,6 +38,11 @@ export class Session {
     }
   }
 
+  /** Closes both wallets. */
+  end(): void {
+    this.#ending.abort();
+  }
+
   get ended(): AbortSignal {
     return this.#ending.signal;
   }
@@ -56,7 +61,7 @@ export class Session {
     for await (const event of this.bob.wallet.events()) {
       if (event.type === "snapshot") this.bob.showBalance();
       if (event.type === "unreachable") await this.checkChain(event.error);
-      this.onBobEvent?.(event);
+      for (const listener of this.bobListeners) listener(event);
     }
   }
 }

@@ -1,5 +1,7 @@
 import { pause, reasonOf, systemClock } from "@mobilecoin-ts/runtime";
-import { signal } from "@preact/signals";
+import { effect, signal } from "@preact/signals";
+import { findOutput } from "./devnet.ts";
+import { loadPayments, savePayments } from "./saved-payments.ts";
 import { Session } from "./session.ts";
 import { TracedPayment } from "./traced-payment.ts";
 
@@ -34,7 +36,9 @@ export class Tour {
     for (;;) {
       try {
         const session = await Session.open();
+        const stopSaving = await this.#restore(session);
         session.ended.addEventListener("abort", () => {
+          stopSaving();
           this.session.value = undefined;
           this.payments.value = [];
           this.#opening = this.#open();
@@ -47,5 +51,33 @@ export class Tour {
         await pause(systemClock, REOPEN_DELAY_MS);
       }
     }
+  }
+
+  /**
+   * Shows the tab's earlier payments, and stores every change until the returned function is called.
+   *
+   * @throws Error if the devnet does not respond or the session has ended. The session is then closed.
+   */
+  async #restore(session: Session): Promise<() => void> {
+    const { identity } = session.description;
+    try {
+      const saved = await loadPayments(identity, findOutput);
+      session.ended.throwIfAborted();
+      this.payments.value = saved.map((progress) => TracedPayment.resume(session, progress));
+    } catch (error) {
+      session.end();
+      throw error;
+    }
+
+    const list = () => this.payments.value.map(({ progress }) => progress.value);
+    const stop = effect(() => savePayments(identity, list()));
+    return () => {
+      stop();
+      // A revert also discards pending transactions, which the next session could not detect.
+      savePayments(
+        identity,
+        list().filter(({ output }) => output !== undefined),
+      );
+    };
   }
 }

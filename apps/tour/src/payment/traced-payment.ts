@@ -1,11 +1,11 @@
-import { type Payment, requestTestFunds } from "@mobilecoin-ts/client/worker";
+import { requestTestFunds, type WalletEvent } from "@mobilecoin-ts/client/worker";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
 import { signal } from "@preact/signals";
 import type { Observation } from "../phones/observation.ts";
 import { findOutput, isIngested, readBlockCount } from "./devnet.ts";
 import { poll } from "./poll.ts";
-import { AMOUNT, findProblem, type Progress, type Step } from "./progress.ts";
+import { AMOUNT, findProblem, type Progress, type Step, type Submitted } from "./progress.ts";
 import type { Session } from "./session.ts";
 
 /** The balance below which Alice uses the faucet. It leaves 1 MOB for the fee. */
@@ -18,7 +18,8 @@ export class TracedPayment {
   readonly #session: Session;
   readonly #stopping = new AbortController();
   readonly #stopped: AbortSignal;
-  #startedAt = performance.now();
+  /** When the clock started, or undefined for a resumed payment, whose remaining steps cannot be timed. */
+  #startedAt: number | undefined = performance.now();
 
   constructor(session: Session) {
     this.#session = session;
@@ -29,21 +30,44 @@ export class TracedPayment {
   async run(): Promise<void> {
     const { alice, bob } = this.#session;
     try {
-      await abortable(this.#pay(), this.#stopped);
-    } catch (error) {
-      await this.#session.checkChain(error);
-      this.#update({ failure: reasonOf(error) });
-      this.stop();
+      await this.#follow(this.#pay());
     } finally {
       alice.onObservation = undefined;
       bob.onObservation = undefined;
-      this.#session.onBobEvent = undefined;
     }
   }
 
-  /** Stops all polling. A submitted transaction is not affected. */
+  /** Shows a payment from an earlier visit, and follows its remaining steps. */
+  static resume(session: Session, progress: Progress): TracedPayment {
+    const payment = new TracedPayment(session);
+    payment.#startedAt = undefined;
+    payment.progress.value = progress;
+    const { submitted, isPaid, times } = progress;
+    const isFinished = isPaid && times.ingest !== undefined && times.view !== undefined;
+    if (submitted !== undefined && !isFinished) void payment.#follow(payment.#finish(submitted));
+    return payment;
+  }
+
+  /** Stops counting the signatures of a finished payment. A resumed payment may still be pending, and continues. */
   stop(): void {
-    this.#stopping.abort();
+    if (this.#startedAt !== undefined) this.#stopping.abort();
+  }
+
+  /** Waits for the payment's steps, and records their failure. */
+  async #follow(steps: Promise<void>): Promise<void> {
+    try {
+      await abortable(steps, this.#stopped);
+    } catch (error) {
+      await this.#session.checkChain(error);
+      this.#update({ failure: reasonOf(error) });
+      this.#stopping.abort();
+    }
+  }
+
+  async #finish({ publicKey, receipt }: Submitted): Promise<void> {
+    await Promise.all([this.#followBlock(publicKey), this.#receive(receipt)]);
+    // Alice's reopened wallet has no record of the payment, but Fog now has its block.
+    await this.#confirm(() => this.#session.alice.sync());
   }
 
   async #pay(): Promise<void> {
@@ -62,10 +86,18 @@ export class TracedPayment {
       if (this.progress.value.times.validators === undefined) this.#update({ problem: findProblem(error) });
     };
     const payment = await this.#retry(() => alice.wallet.submit(prepared.id, { onRetry }));
-    this.#complete("validators");
+    const [[paid], [receipt]] = await Promise.all([payment.outputs(), payment.receipts()]);
+    if (paid === undefined || receipt === undefined)
+      throw new Error("the payment has no output or receipt for Bob");
+    const publicKey = bytesToHex(paid.publicKey);
+    this.#complete("validators", { submitted: { publicKey, receipt: receipt.text } });
 
     // Bob can receive the payment before Alice's wallet confirms it, so these do not wait for each other.
-    await Promise.all([this.#followBlock(payment), this.#receive(payment), this.#confirm(payment)]);
+    await Promise.all([
+      this.#followBlock(publicKey),
+      this.#receive(receipt.text),
+      this.#confirm(() => payment.confirmed()),
+    ]);
   }
 
   /** Syncs Alice, and uses the faucet if her balance is too low. Returns true once she can pay. */
@@ -116,10 +148,7 @@ export class TracedPayment {
     this.#update({ queryBytes: Math.max(observation.received, this.progress.value.queryBytes ?? 0) });
   }
 
-  async #followBlock(payment: Payment): Promise<void> {
-    const [paid] = await payment.outputs();
-    if (paid === undefined) throw new Error("the payment has no output for Bob");
-    const publicKey = bytesToHex(paid.publicKey);
+  async #followBlock(publicKey: string): Promise<void> {
     const output = await this.#watch("block", () => findOutput(publicKey));
     this.#complete("block", { output });
 
@@ -135,30 +164,33 @@ export class TracedPayment {
   }
 
   /** Passes the receipt to Bob, as a chat message would, and checks it again after each of his wallet's events. */
-  async #receive(payment: Payment): Promise<void> {
-    const { alice, bob } = this.#session;
-    const [receipt] = await payment.receipts();
-    if (receipt === undefined) throw new Error("the payment has no receipt for Bob");
+  async #receive(receipt: string): Promise<void> {
+    const { alice, bob, bobListeners } = this.#session;
     const from = String(alice.wallet.address);
-    for (;;) {
-      const nextEvent = new Promise<void>((resolve) => {
-        this.#session.onBobEvent = (event) => {
-          if (event.type === "unreachable") this.#update({ problem: findProblem(event.error) });
-          resolve();
-        };
-      });
-      const status = await bob.wallet.verifyReceipt(receipt.text, { from });
-      if (status.state === "received") {
-        this.#session.onBobEvent = undefined;
-        return this.#complete("view", { received: status.value, problem: undefined });
+    let wake = () => {};
+    const listener = (event: WalletEvent) => {
+      if (event.type === "unreachable") this.#update({ problem: findProblem(event.error) });
+      wake();
+    };
+    bobListeners.add(listener);
+    try {
+      for (;;) {
+        const nextEvent = new Promise<void>((resolve) => (wake = resolve));
+        const status = await bob.wallet.verifyReceipt(receipt, { from });
+        if (status.state === "received")
+          return this.#complete("view", { received: status.value, problem: undefined });
+        if (status.state !== "pending")
+          throw new Error(`Bob's wallet reports the receipt as ${status.state}`);
+        await abortable(nextEvent, this.#stopped);
       }
-      if (status.state !== "pending") throw new Error(`Bob's wallet reports the receipt as ${status.state}`);
-      await nextEvent;
+    } finally {
+      bobListeners.delete(listener);
     }
   }
 
-  async #confirm(payment: Payment): Promise<void> {
-    await this.#retry(() => payment.confirmed());
+  /** Shows the payment as paid once `confirm` has updated Alice's wallet. */
+  async #confirm(confirm: () => Promise<unknown>): Promise<void> {
+    await this.#retry(confirm);
     this.#session.alice.showBalance();
     this.#update({ isPaid: true });
   }
@@ -195,8 +227,17 @@ export class TracedPayment {
   }
 
   #complete(step: Step, facts: Partial<Progress> = {}): void {
-    const time = performance.now() - this.#startedAt;
-    this.#update({ ...facts, times: { ...this.progress.value.times, [step]: time } });
+    const { times, enclaves } = this.progress.value;
+    const time = this.#startedAt === undefined ? (times[step] ?? null) : performance.now() - this.#startedAt;
+    // A reopened wallet has not attested every enclave, so the measurements belong to the payment.
+    const alice = this.#session.alice.enclaves.value;
+    const attested = {
+      report: alice.fogIngest ?? enclaves?.report,
+      ledger: alice.fogLedger ?? enclaves?.ledger,
+      validators: alice.consensus ?? enclaves?.validators,
+      view: this.#session.bob.enclaves.value.fogView ?? enclaves?.view,
+    };
+    this.#update({ ...facts, times: { ...times, [step]: time }, enclaves: attested });
   }
 
   #update(facts: Partial<Progress>): void {
