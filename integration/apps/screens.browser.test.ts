@@ -71,6 +71,12 @@ describe.skipIf(chromium === undefined)("on a screen of 320 pixels", () => {
     expect(Object.fromEntries(found)).toEqual({});
   });
 
+  test("the button that reveals the recovery phrase is on the screen", async () => {
+    await gallery.show("start/phrase-hidden");
+    const button = gallery.frame.getByRole("button", { name: /reveal/ });
+    expect(await button.evaluate((element) => element.getBoundingClientRect().bottom)).toBeLessThan(320);
+  });
+
   test("a request's warning comes before its note", async () => {
     await gallery.show("pay/request-review-link");
     await expect

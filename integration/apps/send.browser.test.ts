@@ -8,7 +8,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { PASSWORD, WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
-import { typeInto } from "../../testkit/browser/typing.ts";
+import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { startBlockingProxy } from "./blocking-proxy.ts";
 
@@ -308,6 +308,36 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await wallet.unlock();
     await returnLink.waitFor();
     expect(page.url()).toBe(status);
+  });
+
+  test("reports a typo, finds a pasted address, and does not claim to know the result while Fog lags", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const page = await visitor.newPage();
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    await wallet.create();
+    await wallet.getTestFunds();
+    const payee = encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
+    await wallet.go("/pay");
+    const to = page.getByRole("textbox", { name: "To", exact: true });
+    await pasteInto(to, `${payee.slice(0, 50)}0${payee.slice(51)}`);
+    await page.getByText("has a typo").waitFor();
+    await pasteInto(to, `Pay me at\n${payee.slice(0, 60)}\n${payee.slice(60)}.`);
+    await typeInto(page.getByRole("textbox", { name: "Amount", exact: true }), "3");
+    await wallet.submitForReview();
+
+    await commandDevnet(apps.dataDir, { command: "fail-fog", fault: "ledger-behind" });
+    try {
+      await wallet.confirm();
+      await wallet.waitForStatus("pending", "delayed");
+      await wallet.go("/");
+      await page.locator(".outbox").waitFor();
+      expect(await page.getByText("Updated just now").count()).toBe(0);
+      await page.getByText("can’t see the result of this payment yet").waitFor();
+      await page.getByText("Showing your last known balance").waitFor();
+    } finally {
+      await commandDevnet(apps.dataDir, { command: "heal" });
+    }
+    await page.getByText("Updated just now").waitFor();
   });
 
   test("a payment that is stopped offline stays stopped in two tabs and across a reload, and is canceled later", async () => {

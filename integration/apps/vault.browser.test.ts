@@ -8,7 +8,15 @@ import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
-import { button, chooseRestoreFile, createWallet, enterPassword, navigate, unlocked } from "./vault-steps.ts";
+import {
+  button,
+  chooseRestoreFile,
+  createWallet,
+  enterPassword,
+  navigate,
+  PASSWORD,
+  unlocked,
+} from "./vault-steps.ts";
 
 const chromiumPath = findChromium();
 
@@ -31,11 +39,37 @@ describe("restoring and protecting the web wallet", () => {
     await chooseRestoreFile(page, Buffer.from(`\uFEFF${phrase}\r\n`, "utf16le"));
     await page.getByText("This recovery phrase is valid").waitFor();
     await button(page, "Continue").click();
+
+    // A rejected password is replaced by the next one, which stays in its field.
+    const password = page.getByLabel("Password", { exact: true });
+    await typeInto(password, "short");
+    await password.press("Enter");
+    await page.locator("[aria-invalid]").waitFor();
+    await page.keyboard.type(PASSWORD, { delay: 20 });
+    expect(await password.inputValue()).toBe(PASSWORD);
+
+    for (const goBack of [() => button(page, "Back").click(), () => page.goBack()]) {
+      await goBack();
+      await page.getByText("This recovery phrase is valid").waitFor();
+      expect(await page.locator(".phrase-text").allTextContents()).toEqual(phrase.split(" "));
+      await button(page, "Continue").click();
+      expect(await password.inputValue()).toBe(PASSWORD);
+    }
+
+    // Leaving the restore steps discards the phrase.
+    await button(page, "Back").click();
+    await page.getByText("This recovery phrase is valid").waitFor();
+    await button(page, "Back").click();
+    await button(page, "I already have a wallet").click();
+    await pasteInto(page.getByLabel("Word 1", { exact: true }), phrase);
+    await page.getByText("This recovery phrase is valid").waitFor();
+    await button(page, "Continue").click();
+    expect(await password.inputValue()).toBe("");
     await createWallet(page);
     await page.getByRole("heading", { name: "Security" }).waitFor();
   });
 
-  test("takes a phrase in parts without paste events, and erases the database of an account that was not restored", async () => {
+  test("takes a phrase in parts, with or without paste events, and erases the database of an account that was not restored", async () => {
     await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
     const tab = await visitor.newPage();
     const listStores = async () => {
@@ -45,13 +79,30 @@ describe("restoring and protecting the web wallet", () => {
     await (await WalletPage.open(chromiumDriver(tab), apps.wallet)).create();
     await expect.poll(listStores).toHaveLength(1);
     await tab.reload();
+
+    // A rejection that arrives while the user types the next attempt must not select it.
+    await enterPassword(tab, "wrong");
+    const rejection = tab.getByText("Incorrect password");
+    let typed = "";
+    do {
+      await tab.keyboard.type("x");
+      typed += "x";
+    } while (!(await rejection.isVisible()));
+    await tab.keyboard.type("y");
+    expect(await tab.getByLabel("Password", { exact: true }).inputValue()).toMatch(new RegExp(`${typed}y$`));
+
     await button(tab, "Forgot password?").click();
     await button(tab, "Restore wallet").click();
     const numbered = generateMnemonic()
       .split(" ")
       .map((word, index) => `${index + 1}. ${word}`);
     await pasteInto(tab.getByLabel("Word 1", { exact: true }), numbered.slice(0, 12).join(" "));
-    await pasteInto(tab.getByLabel("Word 13", { exact: true }), numbered.slice(12).join(" "));
+    // A phone's keyboard inserts the clipboard's text without a paste event.
+    await tab.getByLabel("Word 13", { exact: true }).focus();
+    await tab.evaluate(
+      (text) => document.execCommand("insertText", false, text),
+      numbered.slice(12).join(" "),
+    );
     await tab.getByText("This recovery phrase is valid").waitFor();
     await button(tab, "Continue").click();
     await createWallet(tab);
@@ -62,6 +113,9 @@ describe("restoring and protecting the web wallet", () => {
     await tab.mouse.down();
     await button(tab, "Create wallet").waitFor();
     await expect.poll(listStores).toEqual([]);
+
+    await navigate(tab, "/pay/swap/take?offer=abc&v=1");
+    await tab.getByText("This link holds an offer").waitFor();
   });
 
   test("rejects a gift reminder that is mistyped or in the past", async () => {

@@ -35,6 +35,7 @@ export * from "./components/toast.tsx";
 export * from "./components/verbatim.tsx";
 export * from "./components/waiting.tsx";
 export * from "./components/when.tsx";
+export * from "./focus.ts";
 export * from "./format.ts";
 export { chooseLanguage, defineMessages, LANGUAGE_NAMES, type Language, language } from "./i18n.ts";
 export type { IconName } from "./icon-paths.ts";
@@ -50,3 +51,4 @@ export {
   wentBackTo,
 } from "./route.ts";
 export * from "./theme.ts";
+export * from "./use-close-on-back.ts";

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { focusUnlessTyping } from "../focus.ts";
 import { messages } from "../messages.ts";
 import { addressOf, takeArrival, wentBackTo } from "../route.ts";
 import { Icon } from "./icon.tsx";
@@ -39,7 +40,7 @@ export function Page({ title, hideTitle, back, onBack, actions, children, aside,
     // Focusing and scrolling force a layout, so do both in the frame that lays out the page anyway.
     requestAnimationFrame(() => {
       // Do not steal focus from a field that has taken it in the meantime.
-      if (document.activeElement === focused) heading.current?.focus({ preventScroll: true });
+      if (document.activeElement === focused) focusUnlessTyping(heading.current, { preventScroll: true });
       scrollBackTo(arrival.scrolled);
     });
   });

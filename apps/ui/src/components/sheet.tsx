@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useId, useLayoutEffect, useRef } from "preact/hooks";
 import { messages } from "../messages.ts";
 import { reachable } from "../reachable.ts";
-import { closeOnBack } from "../route.ts";
+import { useCloseOnBack } from "../use-close-on-back.ts";
 import { Button } from "./button.tsx";
 import "./sheet.css";
 
@@ -25,9 +25,7 @@ export interface SheetProps {
 export function Sheet({ open, onClose, title, children, actions, side = "center" }: SheetProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const id = useId();
-  const close = useRef(onClose);
-  close.current = onClose;
-  useLayoutEffect(() => (open ? closeOnBack(() => close.current()) : undefined), [open]);
+  useCloseOnBack(open ? onClose : undefined);
   useEffect(() => {
     if (open) dialog.current?.showModal();
   }, [open]);

@@ -1,3 +1,5 @@
+import { cleanPasted, findEncoded } from "./codes-in.ts";
+import { TAKE_OFFER_PATH } from "./offer-link.ts";
 import { removeProofs } from "./offer-proofs.ts";
 
 /** The maximum size of an offer in bytes, which is also the SDK's limit. */
@@ -5,6 +7,9 @@ const MAX_OFFER_BYTES = 100_000;
 
 /** The maximum length of text that can hold an offer, allowing for base64 and line breaks. */
 export const MAX_OFFER_TEXT_LENGTH: number = 2 * MAX_OFFER_BYTES;
+
+/** The minimum length of an offer in base64. */
+const MIN_OFFER_TEXT_LENGTH = 2_000;
 
 /** The number of compressed bytes to expand at a time. Deflate expands its input at most about 1,000 times. */
 const INFLATE_STEP = 256;
@@ -25,17 +30,19 @@ export async function offerPath(bytes: Uint8Array): Promise<string> {
   const compressed = new Uint8Array(await new Response(stream).arrayBuffer());
   const encoded = offerText(compressed).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   // The version comes last because chat apps tend to cut a trailing - or _ off a link.
-  return `/pay/swap/take?offer=${encoded}&v=1`;
+  return `${TAKE_OFFER_PATH}?offer=${encoded}&v=1`;
 }
 
-/** Decodes an offer link or base64 offer text. Returns undefined for other text, and for truncated or oversized links. */
+/** Decodes an offer link or base64 offer text. Returns undefined for other text, for several offers, and for truncated or oversized links. */
 export async function readOfferText(text: string): Promise<Uint8Array | undefined> {
   if (text.length > MAX_OFFER_TEXT_LENGTH) return undefined;
-  const unwrapped = text.replace(/\s/g, "");
-  const linked = /[?&]offer=([\w-]+)/.exec(unwrapped)?.[1];
+  const unwrapped = cleanPasted(text).replace(/[\s>]/g, "");
+  const [linked, other] = new Set(Array.from(unwrapped.matchAll(/[?&]offer=([\w-]+)/g), (match) => match[1]));
+  if (other !== undefined) return undefined;
   try {
     if (linked !== undefined) return await inflate(decodeBase64(linked));
-    return /^[\w+/-]{2000,}={0,2}$/.test(unwrapped) ? decodeBase64(unwrapped) : undefined;
+    const encoded = findEncoded(text, MIN_OFFER_TEXT_LENGTH);
+    return encoded === undefined ? undefined : decodeBase64(encoded);
   } catch {
     return undefined;
   }

@@ -1,4 +1,13 @@
-import { Button, Code, Empty, Fold, Initial, LinkButton, Section } from "@mobilecoin-ts/ui";
+import {
+  Button,
+  Code,
+  Empty,
+  Fold,
+  focusUnlessTyping,
+  Initial,
+  LinkButton,
+  Section,
+} from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { type Contact, useSession } from "../session/index.ts";
@@ -20,7 +29,7 @@ export function ContactDetails({ id, isBeside = false }: ContactDetailsProps) {
   const { people } = useSession();
   const element = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (isBeside) element.current?.focus({ preventScroll: true });
+    if (isBeside) focusUnlessTyping(element.current, { preventScroll: true });
   }, []);
   const contact = people.all.value.find((known) => known.id === id);
   if (contact === undefined) {

@@ -64,6 +64,7 @@ export const messages = defineMessages("contacts", {
   errors: {
     noCode: "This isn’t a MobileCoin address. Copy the full address or link and try again.",
     mistyped: "This address is incomplete or has a typo. Copy it again.",
+    several: "This text contains more than one address or code. Paste only the one you want.",
     newer: "This code is from a newer app. Update this wallet or ask for a different code.",
     otherCurrency: "This address is for a different cryptocurrency.",
     phrase:

@@ -19,6 +19,8 @@ export interface EnterPhraseProps {
   readonly onPhrase: (phrase: string) => Promise<unknown>;
   /** Called with a vault backup. Other files are parsed as phrases. */
   readonly onBackup: (name: string, file: Uint8Array) => void;
+  /** Holds the words while the user visits another step. */
+  readonly input?: PhraseInput | undefined;
   readonly initial?: readonly string[];
 }
 
@@ -27,9 +29,9 @@ const BACKUP = "mobilecoin wallet backup";
 const MAX_FILE_LENGTH = 64 * 1024 * 1024;
 
 /** Accepts a typed or pasted recovery phrase, or a selected or dropped file. */
-export function EnterPhrase({ vault, onPhrase, onBackup, initial }: EnterPhraseProps) {
+export function EnterPhrase({ vault, onPhrase, onBackup, initial, ...props }: EnterPhraseProps) {
   const [list, setList] = useState<readonly string[]>([]);
-  const [input] = useState(() => new PhraseInput(vault));
+  const [input] = useState(() => props.input ?? new PhraseInput(vault));
   const { entry, reading, failure } = input.state.value;
   const [isTooLarge, setTooLarge] = useState(false);
   const { isBusy, run, error: taskError } = useTask(explainFileError);

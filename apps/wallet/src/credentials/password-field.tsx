@@ -1,5 +1,5 @@
-import { Button, Field } from "@mobilecoin-ts/ui";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { Button, Field, focusUnlessTyping } from "@mobilecoin-ts/ui";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { messages } from "./messages.ts";
 
 export interface PasswordFieldProps {
@@ -10,6 +10,8 @@ export interface PasswordFieldProps {
   readonly isNew?: boolean;
   readonly hint?: string | undefined;
   readonly error?: string | undefined;
+  /** The number of finished submissions. If the latest one leaves an error, the password is selected. */
+  readonly submissions: number;
   /** Whether the field takes focus on mount. */
   readonly autoFocus?: boolean;
   /** Whether the password is visible, if one toggle controls several fields. */
@@ -19,19 +21,19 @@ export interface PasswordFieldProps {
 
 /** Renders a password field with a visibility toggle. */
 export function PasswordField(props: PasswordFieldProps) {
-  const { label, value, onInput, isNew, hint, error, autoFocus, onShow } = props;
+  const { label, value, onInput, isNew, hint, error, submissions, autoFocus, onShow } = props;
   const [isShownLocally, setShownLocally] = useState(false);
   const isShown = props.isShown ?? isShownLocally;
   const hasButton = props.isShown === undefined || onShow !== undefined;
   const [hasCapsLock, setCapsLock] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
-    if (autoFocus) input.current?.focus();
+    if (autoFocus) focusUnlessTyping(input.current);
   }, []);
   // Select a rejected password so that typing replaces it.
-  useEffect(() => {
-    if (error !== undefined) input.current?.select();
-  }, [error]);
+  useLayoutEffect(() => {
+    if (error !== undefined && focusUnlessTyping(input.current)) input.current?.select();
+  }, [submissions]);
   return (
     <Field
       type={isShown ? "text" : "password"}

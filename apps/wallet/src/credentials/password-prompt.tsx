@@ -17,13 +17,15 @@ export interface PasswordPromptProps {
 /** Prompts for the existing password. */
 export function PasswordPrompt({ action, isSecondary = false, onSubmit }: PasswordPromptProps) {
   const [password, setPassword] = useState("");
+  const [submissions, setSubmissions] = useState(0);
   const { isBusy, run, error } = useTask();
   return (
     <form
       class="credentials-form"
       onSubmit={(event) => {
         event.preventDefault();
-        if (password !== "") void run(() => onSubmit(password));
+        if (password !== "")
+          void run(() => onSubmit(password)).then(() => setSubmissions((count) => count + 1));
       }}
     >
       <HiddenUsername />
@@ -33,6 +35,7 @@ export function PasswordPrompt({ action, isSecondary = false, onSubmit }: Passwo
         value={password}
         onInput={setPassword}
         error={error}
+        submissions={submissions}
       />
       <Button type="submit" kind={isSecondary ? "plain" : "main"} full busy={isBusy}>
         {action}

@@ -7,7 +7,7 @@ import "./phrase.css";
 
 export interface ShowPhraseProps {
   readonly wordCount: number;
-  /** Returns the recovery phrase, fixedPositions the password. See `vault.words`. */
+  /** Returns the recovery phrase, given the password. See `vault.words`. */
   readonly words: (password: string) => Promise<string>;
   /** Called when the user confirms that they have written the phrase down. */
   readonly onWritten: () => void;
@@ -56,6 +56,13 @@ export function PhraseSheet({ phrase, onWritten, isShown: isInitiallyShown = fal
   const parts = phrase.split(" ");
   return (
     <div class="credentials-form">
+      {isShown ? (
+        <Button full onClick={() => setShown(false)}>
+          {messages.hidePhrase}
+        </Button>
+      ) : (
+        <HoldButton onConfirm={show}>{messages.holdToReveal}</HoldButton>
+      )}
       {parts.some((part) => /\d/.test(part)) && <p>{messages.legacyPhrase}</p>}
       <ol
         class="phrase-words phrase-words-read"
@@ -68,13 +75,6 @@ export function PhraseSheet({ phrase, onWritten, isShown: isInitiallyShown = fal
           </li>
         ))}
       </ol>
-      {isShown ? (
-        <Button full onClick={() => setShown(false)}>
-          {messages.hidePhrase}
-        </Button>
-      ) : (
-        <HoldButton onConfirm={show}>{messages.holdToReveal}</HoldButton>
-      )}
       {wasShown && (
         <Button kind={isShown ? "main" : "plain"} full onClick={onWritten}>
           {messages.phraseWritten}

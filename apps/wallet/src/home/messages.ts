@@ -11,7 +11,7 @@ export const messages = defineMessages("home", {
   asOfBlock: (block: string) => `Balance as of block ${block}`,
   delayed: "Updates are delayed",
   delayedExplanation: (blocks: string) =>
-    `The server is ${blocks} blocks behind the network, so recent payments may be missing.`,
+    `The server is ${blocks} ${blocks === "1" ? "block" : "blocks"} behind the network, so recent payments may be missing.`,
   offline: "Offline",
   tryAgain: "Try again",
   unreachable: "Can’t reach the network",

@@ -1,7 +1,9 @@
 import { Button, Icon, number, relativeTime } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { listUnsynced } from "../payments/recent-payments.ts";
 import type { AccountView } from "../session/index.ts";
+import { statusOf } from "../session/payments/status.ts";
 import { isClockSuspect } from "../session/wrong-clock.ts";
 import { ClockNotice } from "../sync/clock-notice.tsx";
 import { ScanProgress } from "../sync/scan-progress.tsx";
@@ -50,9 +52,18 @@ export function SyncStatusLine({ view, onRefresh }: SyncStatusLineProps) {
   );
 }
 
-function summaryOf({ syncStatus: { state }, asOf }: AccountView): string {
+function summaryOf(view: AccountView): string {
+  const { syncStatus, asOf, outbox } = view;
+  const { state } = syncStatus;
   if (state === "loading" || state === "reading") return messages.updating;
   if (state === "lagging" || state === "stopped" || asOf === undefined) return messages.notUpdated;
+
+  // A sync with a stalled Fog succeeds, but the balance is not current until it reflects the wallet's own payments.
+  const statuses = outbox.map((payment) => statusOf(payment, undefined, syncStatus, Date.now()));
+  if (statuses.includes("delayed")) return messages.notUpdated;
+  if (statuses.includes("pending") || statuses.includes("canceling") || listUnsynced(view).length > 0)
+    return messages.updating;
+
   if (Date.now() - asOf.getTime() < JUST_NOW_MS) return messages.updatedJustNow;
   return messages.updated(relativeTime(asOf));
 }

@@ -15,6 +15,8 @@ import "./connect-device.css";
 const MAX_ACCOUNT_INDEX = 2 ** 31 - 1;
 
 export interface ConnectDeviceProps {
+  /** The keys that the device has already sent, if the user returns from a later step. */
+  readonly initial?: AccountSource | undefined;
   readonly vault: Pick<Vault, "readDeviceKeys" | "planScan">;
   readonly network: Network;
   readonly onAccount: (account: AccountSource) => Promise<unknown>;
@@ -22,7 +24,7 @@ export interface ConnectDeviceProps {
 
 /** Guides the user through connecting a Ledger device, and asks where the scan for its account should start. */
 export function ConnectDevice(props: ConnectDeviceProps) {
-  const [account, setAccount] = useState<AccountSource>();
+  const [account, setAccount] = useState(props.initial);
   if (!hasWebHid()) return <Unsupported />;
   if (account === undefined) return <ReadKeys {...props} onAccount={async (read) => setAccount(read)} />;
   return <ChooseStart {...props} account={account} />;

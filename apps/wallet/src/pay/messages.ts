@@ -23,6 +23,7 @@ export const messages = defineMessages("pay", {
   moreDetail: "Swap offers, payment links and burning",
   problems: {
     mistyped: "This address is incomplete or has a typo. Copy it again.",
+    several: "This text contains more than one address or code. Paste only the one you want.",
     newer: "This code needs a newer version of the wallet. Reload the page to update.",
     otherCurrency: "This address is for a different cryptocurrency. Enter a MobileCoin address.",
     phrase: "This looks like a recovery phrase. Never share it: anyone who has it can spend your funds.",

@@ -37,9 +37,12 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
   const contacts = contactsNamed(text, recentFirst(people.all.value, history));
   const accounts = contactsNamed(text, useOtherAccounts());
   const testRecipients = contactsNamed(text, listTestRecipients(network));
+  const firstMatch = contacts[0] ?? accounts[0] ?? testRecipients[0];
 
   const handleInput = (input: Understood) => {
-    setProblem(input.kind === "problem" ? messages.problems[input.problem] : undefined);
+    // A name may look like a piece of a code.
+    const isProblem = input.kind === "problem" && firstMatch === undefined;
+    setProblem(isProblem ? messages.problems[input.problem] : undefined);
     if (input.kind === "people") setName(text);
     if (input.kind === "gift") onGift(input.code);
     if (input.kind === "offer") onOffer(input.bytes);
@@ -106,8 +109,7 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
         spellcheck={false}
         autoFocus={matchMedia("(hover: hover)").matches}
         onKeyDown={({ key }) => {
-          const first = contacts[0] ?? accounts[0] ?? testRecipients[0];
-          if (key === "Enter" && isSearch && first !== undefined) setText(first.code);
+          if (key === "Enter" && isSearch && firstMatch !== undefined) setText(firstMatch.code);
         }}
         onPaste={(event) => handleTransfer(event, event.clipboardData)}
         suffix={<Button kind="quiet" icon="scan" label={messages.scan} onClick={() => setScanning(true)} />}

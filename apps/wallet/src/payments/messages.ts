@@ -48,7 +48,7 @@ export const messages = defineMessages("payments", {
     notSent: "No funds have left your account. This payment won’t be sent unless you choose to send it.",
     pending: "Waiting for the network to confirm. This usually takes a few seconds.",
     delayed:
-      "The network hasn’t confirmed this payment yet. It may still go through, so don’t send it again. The wallet keeps trying while it’s open.",
+      "The wallet can’t see the result of this payment yet. It may have gone through already, or may still go through, so don’t send it again. The wallet keeps trying while it’s open.",
     rejected:
       "This payment is unlikely to go through, but that isn’t certain until it expires. You can safely try again here: it will never be paid twice.",
     ready:

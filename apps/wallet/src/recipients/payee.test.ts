@@ -13,6 +13,10 @@ import { contactsNamed, understand } from "./payee.ts";
 const account = new MemoryWallet([5n]);
 const address = AccountKey.random().defaultSubaddress;
 const code = encodePrintable({ kind: "publicAddress", address });
+const other = encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
+const withZero = `${code.slice(0, 50)}0${code.slice(51)}`;
+const wrap = (text: string, width: number, separator: string) =>
+  text.match(new RegExp(`.{1,${width}}`, "g"))!.join(separator);
 const addressHash = bytesToHex(shortAddressHash(address));
 
 let wallet: PageWallet;
@@ -32,7 +36,30 @@ test.each([
     `http://localhost/wallet/#/pay?code=mob%3A%2F%2F%2Fb58%2F${code}`,
   ],
   ["a code wrapped over several lines", ` ${code.slice(0, 60)}\n ${code.slice(60)}\n`],
-  ["a code surrounded by words", `Hi, my address: ${code}. Thanks`.replace(". T", " T")],
+  ["a code surrounded by words", `Hi, my address: ${code}. Thanks`],
+  ...[".", ",", "!", "?", "…", "。", "-", "\u200e"].map((sign) => [`a code before ${sign}`, code + sign]),
+  ...["“”", "«»", "[]", "{}", "``", "**", "__", "<>"].map(([open, close]) => [
+    `a code in ${open}${close}`,
+    open + code + close,
+  ]),
+  ["a code in a Japanese sentence", `アドレスは${code}です`],
+  ["a code with invisible characters", wrap(code, 9, "\u200b\u00ad\u2060\ufe0f")],
+  ["a code in terminal colors", `\u001b[1m${code}\u001b[0m`],
+  ["a hyphenated code", wrap(code, 40, "-\n")],
+  ["a wrapped code in a quoted email", `> Send 5 eUSD to\n> ${wrap(code, 35, "\r\n> ")}\n> thanks a bunch`],
+  ["a code in groups of four in a sentence", `pay me at ${wrap(code, 4, " ")} when you can`],
+  ["a wrapped link in a sentence", `See ${wrap(`mob:///b58/${code}`, 50, "\n")} thanks.`],
+  ["a link before a full stop", `(https://wallet.example/#/pay?code=${code}).`],
+  [
+    "a link that a mail service wrapped",
+    `https://mail.example/?url=${encodeURIComponent(`https://w.example/#/pay?code=mob%3A%2F%2F%2Fb58%2F${code}`)}`,
+  ],
+  [
+    "a link whose return URL has another code",
+    `https://w.example/#/pay?code=${code}&return=https%3A%2F%2Fs.example%2F${other}`,
+  ],
+  ["a code that appears twice", `[${code}](mob:///b58/${code})`],
+  ["a code next to a hash", `${code} ${"3f9a1c7E".repeat(8)}`],
   ["a link surrounded by words", `Pay me: mob:///b58/${code} thanks`],
 ])("recognizes %s as a recipient", async (_, text) => {
   expect(await read(text)).toMatchObject({
@@ -68,16 +95,46 @@ test("extracts a request's address, and removes control characters from its note
   });
 });
 
+test("rejects a long text without reading every part of it", async () => {
+  const text = wrap(withZero, 3, " ")
+    .concat(". ", wrap(other.slice(1), 2, " "))
+    .repeat(300);
+  expect(await read(text)).toEqual({ kind: "problem", problem: "mistyped" });
+});
+
 test("classifies input that is not an address", async () => {
   expect(await read(" ")).toEqual({ kind: "nothing" });
   expect(await read(BURN_CODE)).toMatchObject({ kind: "payee", payee: { isBurn: true } });
   const bytes = crypto.getRandomValues(new Uint8Array(5_000));
   expect(await read(offerText(bytes))).toEqual({ kind: "offer", bytes });
+  for (const text of [
+    `My offer is ${offerText(bytes)} thanks`,
+    `Offer: “${wrap(offerText(bytes), 76, "\u200b\n")}”.`,
+  ])
+    expect(await read(text)).toEqual({ kind: "offer", bytes });
 });
 
 test.each([
   ["mistyped", `${code.slice(0, 20)}${code[20] === "7" ? "8" : "7"}${code.slice(21)}`],
   ["mistyped", code.slice(0, 60)],
+  ["mistyped", withZero],
+  ["mistyped", `My address is “${withZero}”.`],
+  ["mistyped", wrap(withZero, 4, " ")],
+  ["mistyped", `mob:///b58/${withZero}`],
+  ["mistyped", `${code.slice(0, 50)}о${code.slice(51)}`],
+  ["mistyped", code.slice(0, 50) + code.slice(51)],
+  ["mistyped", `${code}x`],
+  ["mistyped", code.toLowerCase()],
+  ["mistyped", `Use ${BURN_CODE.slice(0, 40)}.`],
+  ["mistyped", BURN_CODE.replace("cn", "nc")],
+  ["mistyped", `${BURN_CODE.slice(0, 4)}…${BURN_CODE.slice(-4)}`],
+  ["mistyped", `https://w.example/#/pay?code=${withZero}&return=https%3A%2F%2Fs.example%2F${other}`],
+  ["several", `${code}\n${other}`],
+  ["several", `Not mob:///b58/${code}, but ${other}.`],
+  ["several", `Old: ${other} New: ${withZero}`],
+  ["several", `${other} ${wrap(code, 4, " ")}`],
+  ["several", `${other}, ${code.slice(0, 70)}`],
+  ["otherCurrency", "BTC: 1A1zP1eP5QGefi2DMPTfTL5SLmv7DivfNa."],
   ["otherCurrency", "0x71C7656EC7ab88b098defB751B7401B5f6d8976F"],
   ["otherCurrency", "bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq"],
   ["phrase", "legal winner thank year wave sausage worth useful legal winner thank yellow"],
@@ -88,6 +145,8 @@ test.each([
 test("finds contacts by name prefix, ignoring accents", async () => {
   expect(await read("more ALI")).toEqual({ kind: "people", people: [sampleContacts[0]] });
   expect(await read("schillingsfurst")).toEqual({ kind: "people", people: [sampleContacts[2]] });
+  for (const name of ["MobileCoin McDonald", "Room 101b", "Hello... there"])
+    expect(await read(name)).toEqual({ kind: "people", people: [] });
   expect(await read("ice")).toEqual({ kind: "people", people: [] });
   expect(contactsNamed("", sampleContacts)).toEqual(sampleContacts);
 });

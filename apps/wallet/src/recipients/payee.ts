@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { PageWallet, ReadCode } from "@mobilecoin-ts/sdk/worker";
 import { BURN_ADDRESS_HASH, BURN_CODE } from "../codes/burn-address.ts";
-import { codesIn } from "../codes/codes-in.ts";
+import { codesIn, hasOtherCode, listCodeLike } from "../codes/codes-in.ts";
 import { readOfferText } from "../codes/offer-text.ts";
 import { sanitizeText } from "../codes/untrusted-text.ts";
 import type { Contact } from "../vault/records/contact-records.ts";
@@ -56,10 +56,21 @@ export type Understood =
 export type CodeProblem =
   /** The code is mistyped or incomplete. */
   | "mistyped"
+  /** The text has more than one code, and only the user knows which one they mean. */
+  | "several"
   | "newer"
   | "otherCurrency"
   /** The text looks like a recovery phrase, which gives full access to an account. */
   | "phrase";
+
+/** Matches code-like text that is too long to be a name such as McDonald. */
+const NEAR_MISS = /^(?=.*\d).{16}|^.{40}/;
+
+/** Matches an Ethereum, Bitcoin or Litecoin address. */
+const OTHER_CURRENCY = /^(?:0x[0-9a-f]{40}|(?:bc1|ltc1)[0-9a-z]{25,60}|[13][0-9a-z]{32,33})$/i;
+
+/** Matches an address as screens abbreviate it. */
+const SHORTENED = /\b[0-9a-z]{4,}\s?(?:…|\.{3})\s?[0-9a-z]{4}/i;
 
 type CodeReader = Pick<PageWallet, "readCode" | "encodePrintable">;
 
@@ -71,18 +82,21 @@ export async function understand(
 ): Promise<Understood> {
   const plain = text.trim();
   if (plain === "") return { kind: "nothing" };
-  const codes = codesIn(plain);
-  for (const code of codes) {
+  for (const code of codesIn(plain)) {
     const content = await readIfCode(wallet, code);
     if (content === undefined) continue;
+    if (hasOtherCode(plain, code)) return problem("several");
     if (content.kind === "gift") return { kind: "gift", code };
     if (content.kind === "unknown") return { kind: "problem", problem: "newer" };
     return { kind: "payee", payee: await payeeOf(wallet, code, content) };
   }
   const bytes = await readOfferText(plain);
   if (bytes !== undefined) return { kind: "offer", bytes };
-  if (codes.length > 0 || /^[1-9A-HJ-NP-Za-km-z]{45,}$/.test(plain)) return problem("mistyped");
-  if (/^(?:0x|bc1|ltc1|[13])(?=.*\d)[0-9a-z]{25,43}$/i.test(plain)) return problem("otherCurrency");
+
+  const pieces = listCodeLike(plain);
+  const parts = pieces.filter((piece) => NEAR_MISS.test(piece));
+  if (parts.length === 1 && OTHER_CURRENCY.test(parts[0]!)) return problem("otherCurrency");
+  if (parts.length > 0 || (pieces.length > 0 && SHORTENED.test(plain))) return problem("mistyped");
   if (/^(?:\p{L}+[\s,]+){11,}\p{L}+$/u.test(plain)) return problem("phrase");
   return { kind: "people", people: contactsNamed(plain, people) };
 }

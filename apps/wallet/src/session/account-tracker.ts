@@ -8,6 +8,7 @@ import type { VaultRecord } from "../vault/records/vault-record.ts";
 import type { Vault, VaultAccount } from "../vault/vault.ts";
 import { AccountHistory, type AccountHistoryOptions } from "./account-history.ts";
 import { DeviceAlerts } from "./device-alerts.ts";
+import { LagDetector } from "./lag-detector.ts";
 import { OwnOffers } from "./own-offers.ts";
 import { PaymentJournal } from "./payment-journal.ts";
 import { archivePayments, isChainChanged, startNextStore } from "./resync.ts";
@@ -50,6 +51,7 @@ export class AccountTracker {
   readonly #alerts: DeviceAlerts;
   readonly #history: AccountHistory;
   readonly #syncStatus = signal<SyncStatus>({ state: "loading" });
+  readonly #lag = new LagDetector();
   readonly #asOf = signal<Date | undefined>(undefined);
   readonly #hasUnsavedRecords = signal(false);
   readonly #saves = new TaskQueue();
@@ -247,7 +249,7 @@ export class AccountTracker {
       });
       batch(() => {
         this.#asOf.value = new Date();
-        this.#syncStatus.value = syncStatusOf(snapshot);
+        this.#syncStatus.value = this.#lag.update(snapshot.blockCount, snapshot.freshness, performance.now());
       });
       this.#journal.resumePending();
     } catch (error) {
@@ -326,8 +328,4 @@ export class AccountTracker {
     const [{ status }] = await Promise.allSettled([this.#journal.readAll()]);
     this.#isJournalCurrent = status === "fulfilled";
   }
-}
-
-function syncStatusOf({ freshness }: PageSnapshot): SyncStatus {
-  return freshness.isLagging ? { state: "lagging", behind: freshness.behind } : { state: "current" };
 }

@@ -11,6 +11,10 @@ export const messages = defineMessages("start", {
   createWallet: "Create wallet",
   haveWallet: "I already have a wallet",
 
+  offer: "Swap offer",
+  offerLocked: "Unlock your wallet to review this offer. Nothing is swapped until you confirm.",
+  offerNoWallet:
+    "This link holds an offer to swap tokens. To review it, restore your wallet or create one. A new wallet starts empty, so you’d need to add funds before you accept.",
   request: "Payment request",
   requestLocked: "Unlock your wallet to review it. Nothing is sent until you confirm.",
   requestNoWallet:

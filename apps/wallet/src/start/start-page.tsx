@@ -1,4 +1,4 @@
-import { Icon } from "@mobilecoin-ts/ui";
+import { Icon, useCloseOnBack } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { Logo } from "./logo.tsx";
@@ -18,6 +18,7 @@ export interface StartPageProps {
 /** Renders a narrow, single-column page for use before unlocking. Its heading takes focus on mount. */
 export function StartPage({ title, hasLogo = false, onBack, children, foot }: StartPageProps) {
   const heading = useRef<HTMLHeadingElement>(null);
+  useCloseOnBack(onBack);
   // Focus after painting, because doing so earlier would force a synchronous layout.
   useEffect(() => {
     // Do not steal focus from a field.

@@ -1,15 +1,17 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { Button, Notice, route, Waiting } from "@mobilecoin-ts/ui";
-import { useEffect, useMemo } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
+import { isOfferLink } from "../codes/offer-link.ts";
 import { readReturnUrl } from "../codes/return-url.ts";
 import { messages as credentialMessages } from "../credentials/messages.ts";
-import { NewPassword } from "../credentials/new-password.tsx";
+import { createPasswordDraft, NewPassword, type PasswordDraft } from "../credentials/new-password.tsx";
 import { PasswordPrompt } from "../credentials/password-prompt.tsx";
+import { PhraseInput } from "../credentials/phrase-input.ts";
 import { explainError } from "../errors/explain-error.ts";
 import { useTask } from "../errors/use-task.ts";
 import { ConnectDevice } from "../ledger-device/connect-device.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
-import type { Vault } from "../vault/vault.ts";
+import type { AccountSource, Vault } from "../vault/vault.ts";
 import { ForgotPassword } from "./forgot-password.tsx";
 import { GiftGate, isPaymentLink } from "./gift-gate.tsx";
 import { messages } from "./messages.ts";
@@ -26,6 +28,13 @@ export interface StartProps {
   readonly onOpen: () => void;
 }
 
+/** The input of the restore steps, which stays in memory so that Back does not lose it. */
+interface RestoreDrafts {
+  readonly phrase?: PhraseInput;
+  readonly device?: AccountSource | undefined;
+  readonly password: PasswordDraft;
+}
+
 /** Renders the screens that precede the wallet: onboarding, unlocking and restoring. */
 export function Start({ vault, network, onOpen }: StartProps) {
   const flow = useMemo(
@@ -34,9 +43,21 @@ export function Start({ vault, network, onOpen }: StartProps) {
   );
   useEffect(() => void flow.begin(), [flow]);
   const view = flow.view.value;
-  const begin = () => void flow.begin();
-  const restore = () => flow.show({ step: "restore" });
-  const connectDevice = () => flow.show({ step: "connectDevice" });
+  const [welcomeDraft] = useState(createPasswordDraft);
+  const [drafts, setDrafts] = useState<RestoreDrafts>(() => ({ password: createPasswordDraft() }));
+  const begin = () => {
+    // Secrets must not wait behind the lock screen for the next person.
+    setDrafts({ password: createPasswordDraft() });
+    void flow.begin();
+  };
+  const restore = () => {
+    setDrafts({ ...drafts, phrase: drafts.phrase ?? new PhraseInput(vault) });
+    flow.show({ step: "restore" });
+  };
+  const connectDevice = (device?: AccountSource) => {
+    setDrafts({ ...drafts, device });
+    flow.show({ step: "connectDevice" });
+  };
   switch (view.step) {
     case "loading":
       return (
@@ -49,10 +70,12 @@ export function Start({ vault, network, onOpen }: StartProps) {
         <GiftGate onRestore={restore}>
           <Welcome
             hasRequest={isPaymentLink()}
+            hasOffer={isOfferLink(route.value)}
             returnUrl={readReturnUrl(route.value)}
+            draft={welcomeDraft}
             onCreate={(password) => flow.create(password)}
             onRestore={restore}
-            onDevice={connectDevice}
+            onDevice={() => connectDevice()}
           />
         </GiftGate>
       );
@@ -62,6 +85,7 @@ export function Start({ vault, network, onOpen }: StartProps) {
         <GiftGate>
           <Unlock
             hasRequest={isPaymentLink()}
+            hasOffer={isOfferLink(route.value)}
             onUnlock={(password) => flow.unlock(password)}
             onPasskey={passkey && (() => flow.unlockWithPasskey(passkey))}
             onForgot={() => flow.show({ step: "forgotPassword" })}
@@ -75,16 +99,22 @@ export function Start({ vault, network, onOpen }: StartProps) {
       return (
         <Restore
           vault={vault}
+          input={drafts.phrase}
           onPhrase={(phrase) => flow.usePhrase(phrase)}
           onBackup={(name, file) => flow.show({ step: "backup", name, file })}
-          onDevice={connectDevice}
+          onDevice={() => connectDevice()}
           onBack={begin}
         />
       );
     case "connectDevice":
       return (
-        <StartPage title={deviceMessages.connect} onBack={begin}>
-          <ConnectDevice vault={vault} network={network} onAccount={(account) => flow.usePhrase(account)} />
+        <StartPage title={deviceMessages.connect} onBack={drafts.phrase ? restore : begin}>
+          <ConnectDevice
+            initial={drafts.device}
+            vault={vault}
+            network={network}
+            onAccount={(account) => flow.usePhrase(account)}
+          />
         </StartPage>
       );
     case "newPassword":
@@ -92,7 +122,8 @@ export function Start({ vault, network, onOpen }: StartProps) {
         <ChoosePassword
           isLedgerDevice={view.source.isLedgerDevice === true}
           onSubmit={(password) => flow.restorePhrase(view.source, password)}
-          onBack={view.source.isLedgerDevice ? connectDevice : restore}
+          draft={drafts.password}
+          onBack={view.source.isLedgerDevice ? () => connectDevice(view.source) : restore}
         />
       );
     case "backup":
@@ -112,15 +143,17 @@ export function Start({ vault, network, onOpen }: StartProps) {
 
 export interface ChoosePasswordProps {
   readonly isLedgerDevice?: boolean;
+  readonly draft?: PasswordDraft;
   readonly onSubmit: (password: string) => Promise<unknown>;
   readonly onBack: () => void;
 }
 
-export function ChoosePassword({ isLedgerDevice, onSubmit, onBack }: ChoosePasswordProps) {
+export function ChoosePassword({ isLedgerDevice, draft, onSubmit, onBack }: ChoosePasswordProps) {
   return (
     <StartPage title={messages.newPasswordTitle} onBack={onBack}>
       <p class="quiet">{isLedgerDevice ? deviceMessages.passwordText : messages.newPasswordText}</p>
       <NewPassword
+        draft={draft}
         label={credentialMessages.password}
         action={isLedgerDevice ? messages.continue : messages.restoreWallet}
         onSubmit={onSubmit}

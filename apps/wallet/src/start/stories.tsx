@@ -52,6 +52,8 @@ export const stories = {
       onDevice={noop}
     />
   ),
+  "start/offer-welcome": () => <Welcome hasOffer onCreate={never} onRestore={noop} onDevice={noop} />,
+  "start/offer-unlock": () => <Unlock hasOffer onUnlock={never} onForgot={noop} />,
   "start/request-unlock": () => <Unlock hasRequest onUnlock={never} onForgot={noop} />,
   "start/unlock": () => <Unlock onUnlock={never} onForgot={noop} />,
   "start/unlock-passkey": () => <Unlock onUnlock={never} onPasskey={never} onForgot={noop} />,

@@ -1,4 +1,4 @@
-import { Empty, LinkButton, Waiting } from "@mobilecoin-ts/ui";
+import { Empty, focusUnlessTyping, LinkButton, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useRef } from "preact/hooks";
 import { OlderHistory } from "../../activity/older-history.tsx";
 import { useAccount } from "../../session/index.ts";
@@ -21,7 +21,7 @@ export function EntryDetails({ id, isBeside = false }: EntryDetailsProps) {
   const entry = view.history.find((known) => known.id === id || known.positions.includes(id));
   const element = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (isBeside) element.current?.focus({ preventScroll: true });
+    if (isBeside) focusUnlessTyping(element.current, { preventScroll: true });
   }, []);
   if (entry === undefined) {
     if (view.syncStatus.state === "loading") return <Waiting shape="text" />;

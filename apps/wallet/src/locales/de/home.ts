@@ -114,6 +114,7 @@ export const home: Pick<
       noCode:
         "Das ist keine MobileCoin-Adresse. Kopiere die ganze Adresse oder den ganzen Link und versuche es erneut.",
       mistyped: "Die Adresse ist unvollständig oder enthält einen Tippfehler. Kopiere sie noch einmal.",
+      several: "Dieser Text enthält mehrere Adressen oder Codes. Füge nur den gewünschten Eintrag ein.",
       newer:
         "Dieser Code stammt aus einer neueren App. Aktualisiere die Wallet oder bitte um einen anderen Code.",
       otherCurrency: "Diese Adresse gehört zu einer anderen Kryptowährung.",

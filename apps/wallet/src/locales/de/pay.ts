@@ -102,6 +102,7 @@ export const pay: Pick<
     moreDetail: "Tauschangebote, Zahlungslinks und Verbrennen",
     problems: {
       mistyped: "Die Adresse ist unvollständig oder enthält einen Tippfehler. Kopiere sie noch einmal.",
+      several: "Dieser Text enthält mehrere Adressen oder Codes. Füge nur den gewünschten Eintrag ein.",
       newer:
         "Dieser Code erfordert eine neuere Version der Wallet. Lade die Seite neu, um sie zu aktualisieren.",
       otherCurrency: "Diese Adresse gehört zu einer anderen Kryptowährung. Gib eine MobileCoin-Adresse ein.",
@@ -296,6 +297,8 @@ export const pay: Pick<
     scan: "QR-Code scannen",
     checking: "Geschenk wird geprüft …",
     notGift: "Das ist kein Geschenklink oder -code",
+    mistypedGift:
+      "Der Geschenkcode ist unvollständig oder enthält einen Tippfehler. Kopiere ihn noch einmal.",
     claimFailed: "Geschenk konnte nicht eingelöst werden",
     viewOnly:
       "Mit einem Lesekonto kannst du Geschenke weder erstellen noch einlösen. Wechsle zu einem anderen Konto.",
@@ -476,7 +479,7 @@ export const pay: Pick<
         "Von deinem Konto wurde nichts abgebucht. Diese Zahlung wird nur gesendet, wenn du sie selbst absendest.",
       pending: "Die Bestätigung durch das Netzwerk steht noch aus. Das dauert meist nur wenige Sekunden.",
       delayed:
-        "Das Netzwerk hat diese Zahlung noch nicht bestätigt. Sie kann noch ausgeführt werden, sende sie also nicht erneut. Die Wallet versucht es weiter, solange sie geöffnet ist.",
+        "Die Wallet kann das Ergebnis dieser Zahlung noch nicht sehen. Sie kann schon ausgeführt sein oder noch ausgeführt werden, sende sie also nicht erneut. Die Wallet versucht es weiter, solange sie geöffnet ist.",
       rejected:
         "Diese Zahlung wird wahrscheinlich nicht ausgeführt. Sicher ist das aber erst, wenn sie abläuft. Hier kannst du es bedenkenlos erneut versuchen: Sie wird auf keinen Fall doppelt ausgeführt.",
       ready:

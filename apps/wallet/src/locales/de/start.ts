@@ -333,6 +333,11 @@ export const start: Pick<
     createWallet: "Wallet erstellen",
     haveWallet: "Ich habe schon eine Wallet",
 
+    offer: "Tauschangebot",
+    offerLocked:
+      "Entsperre deine Wallet, um das Angebot zu prüfen. Ohne deine Bestätigung wird nichts getauscht.",
+    offerNoWallet:
+      "Dieser Link enthält ein Angebot zum Tausch von Token. Stelle deine Wallet wieder her oder erstelle eine, um es zu prüfen. Eine neue Wallet ist leer und braucht vor dem Annehmen Guthaben.",
     request: "Zahlungsanfrage",
     requestLocked:
       "Entsperre deine Wallet, um die Anfrage zu prüfen. Ohne deine Bestätigung wird nichts gesendet.",

@@ -109,6 +109,7 @@ export const home: Pick<
       noCode:
         "Esto no es una dirección de MobileCoin. Copia toda la dirección o el enlace e inténtalo de nuevo.",
       mistyped: "Esta dirección está incompleta o mal escrita. Vuelve a copiarla.",
+      several: "Este texto contiene más de una dirección o código. Pega solo el que quieras usar.",
       newer: "Este código es de una app más reciente. Actualiza esta billetera o pide otro código.",
       otherCurrency: "Esta dirección es de otra criptomoneda.",
       phrase:

@@ -102,6 +102,7 @@ export const pay: Pick<
     moreDetail: "Ofertas de intercambio, enlaces de pago y quema",
     problems: {
       mistyped: "Esta dirección está incompleta o mal escrita. Vuelve a copiarla.",
+      several: "Este texto contiene más de una dirección o código. Pega solo el que quieras usar.",
       newer:
         "Este código requiere una versión más reciente de la billetera. Vuelve a cargar la página para actualizarla.",
       otherCurrency: "Esta dirección es de otra criptomoneda. Escribe una dirección de MobileCoin.",
@@ -296,6 +297,7 @@ export const pay: Pick<
     scan: "Escanear código QR",
     checking: "Comprobando el regalo…",
     notGift: "Esto no es un enlace ni un código de regalo",
+    mistypedGift: "Este código de regalo está incompleto o mal escrito. Vuelve a copiarlo.",
     claimFailed: "No se pudo canjear este regalo",
     viewOnly: "Una cuenta de solo lectura no puede crear ni canjear regalos. Cambia a otra cuenta.",
     otherGift: "Canjear otro regalo",
@@ -471,7 +473,7 @@ export const pay: Pick<
       notSent: "No han salido fondos de tu cuenta. Este pago no se enviará a menos que tú decidas enviarlo.",
       pending: "Esperando la confirmación de la red. Suele tardar unos segundos.",
       delayed:
-        "La red aún no ha confirmado este pago. Todavía puede completarse, así que no lo envíes de nuevo. La billetera seguirá intentándolo mientras esté abierta.",
+        "La billetera aún no puede ver el resultado de este pago. Puede que ya se haya completado o que aún se complete, así que no lo envíes de nuevo. La billetera seguirá intentándolo mientras esté abierta.",
       rejected:
         "Es poco probable que este pago se complete, pero no se sabrá con certeza hasta que venza. Puedes reintentarlo aquí sin riesgo: nunca se pagará dos veces.",
       ready:

@@ -334,6 +334,11 @@ export const start: Pick<
     createWallet: "Crear billetera",
     haveWallet: "Ya tengo una billetera",
 
+    offer: "Oferta de intercambio",
+    offerLocked:
+      "Desbloquea tu billetera para revisar la oferta. No se intercambia nada hasta que confirmes.",
+    offerNoWallet:
+      "Este enlace contiene una oferta para intercambiar tokens. Para revisarla, restaura tu billetera o crea una. Una billetera nueva está vacía, así que tendrías que añadir fondos antes de aceptar.",
     request: "Solicitud de pago",
     requestLocked: "Desbloquea tu billetera para revisar la solicitud. No se envía nada hasta que confirmes.",
     requestNoWallet:

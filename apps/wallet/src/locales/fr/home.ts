@@ -117,6 +117,8 @@ export const home: Pick<
     errors: {
       noCode: "Ce n’est pas une adresse MobileCoin. Copiez l’adresse ou le lien en entier et réessayez.",
       mistyped: "Cette adresse est incomplète ou contient une faute de frappe. Copiez-la de nouveau.",
+      several:
+        "Ce texte contient plusieurs adresses ou codes. Collez uniquement celui que vous voulez utiliser.",
       newer:
         "Ce code provient d’une application plus récente. Mettez à jour ce portefeuille ou demandez un autre code.",
       otherCurrency: "Cette adresse correspond à une autre cryptomonnaie.",

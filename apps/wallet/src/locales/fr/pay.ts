@@ -103,6 +103,8 @@ export const pay: Pick<
     moreDetail: "Offres d’échange, liens de paiement et destruction de jetons",
     problems: {
       mistyped: "Cette adresse est incomplète ou contient une faute de frappe. Copiez-la de nouveau.",
+      several:
+        "Ce texte contient plusieurs adresses ou codes. Collez uniquement celui que vous voulez utiliser.",
       newer:
         "Ce code nécessite une version plus récente du portefeuille. Actualisez la page pour le mettre à jour.",
       otherCurrency: "Cette adresse correspond à une autre cryptomonnaie. Saisissez une adresse MobileCoin.",
@@ -301,6 +303,7 @@ export const pay: Pick<
     scan: "Scanner un QR code",
     checking: "Vérification du cadeau…",
     notGift: "Ce n’est ni un lien cadeau ni un code cadeau",
+    mistypedGift: "Ce code cadeau est incomplet ou contient une faute de frappe. Copiez-le de nouveau.",
     claimFailed: "Impossible de récupérer ce cadeau",
     viewOnly: "Un compte en lecture seule ne peut ni créer ni récupérer de cadeaux. Changez de compte.",
     otherGift: "Saisir un autre cadeau",
@@ -480,7 +483,7 @@ export const pay: Pick<
       notSent: "Votre compte n’a pas été débité. Ce paiement ne sera envoyé que si vous le décidez.",
       pending: "En attente de confirmation par le réseau. Cela prend généralement quelques secondes.",
       delayed:
-        "Le réseau n’a pas encore confirmé ce paiement. Il peut encore aboutir : ne le renvoyez pas. Le portefeuille continue d’essayer tant qu’il est ouvert.",
+        "Le portefeuille ne voit pas encore le résultat de ce paiement. Il a peut-être déjà abouti ou peut encore aboutir. Ne le renvoyez pas. Le portefeuille continue d’essayer tant qu’il est ouvert.",
       rejected:
         "Ce paiement a peu de chances d’aboutir, mais son échec ne sera certain qu’à son expiration. Vous pouvez réessayer ici sans risque : il ne sera jamais payé deux fois.",
       ready:

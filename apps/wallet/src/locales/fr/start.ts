@@ -337,6 +337,11 @@ export const start: Pick<
     createWallet: "Créer un portefeuille",
     haveWallet: "J’ai déjà un portefeuille",
 
+    offer: "Offre d’échange",
+    offerLocked:
+      "Déverrouillez votre portefeuille pour vérifier cette offre. Rien n’est échangé sans votre confirmation.",
+    offerNoWallet:
+      "Ce lien contient une offre d’échange de jetons. Pour la vérifier, restaurez votre portefeuille ou créez-en un. Un nouveau portefeuille est vide et doit être approvisionné avant d’accepter.",
     request: "Demande de paiement",
     requestLocked:
       "Déverrouillez votre portefeuille pour la vérifier. Rien n’est envoyé sans votre confirmation.",

@@ -106,6 +106,7 @@ export const home: Pick<
     errors: {
       noCode: "Este não é um endereço MobileCoin. Copie o endereço ou o link completo e tente de novo.",
       mistyped: "Este endereço está incompleto ou tem um erro de digitação. Copie de novo.",
+      several: "Este texto contém mais de um endereço ou código. Cole apenas o que você quer usar.",
       newer: "Este código é de um app mais recente. Atualize a carteira ou peça outro código.",
       otherCurrency: "Este endereço é de outra criptomoeda.",
       phrase:

@@ -99,6 +99,7 @@ export const pay: Pick<
     moreDetail: "Ofertas de troca, links de pagamento e queima",
     problems: {
       mistyped: "Este endereço está incompleto ou tem um erro de digitação. Copie de novo.",
+      several: "Este texto contém mais de um endereço ou código. Cole apenas o que você quer usar.",
       newer: "Este código exige uma versão mais recente da carteira. Recarregue a página para atualizar.",
       otherCurrency: "Este endereço é de outra criptomoeda. Informe um endereço MobileCoin.",
       phrase:
@@ -280,6 +281,7 @@ export const pay: Pick<
     scan: "Ler QR Code",
     checking: "Consultando o presente…",
     notGift: "Isto não é um link nem um código de presente",
+    mistypedGift: "Este código de presente está incompleto ou tem um erro de digitação. Copie de novo.",
     claimFailed: "Não foi possível resgatar o presente",
     viewOnly: "Uma conta de consulta não pode criar nem resgatar presentes. Troque de conta.",
     otherGift: "Informar outro presente",
@@ -451,7 +453,7 @@ export const pay: Pick<
       notSent: "Nenhum valor saiu da sua conta. Este pagamento só será enviado se você decidir enviá-lo.",
       pending: "Aguardando a confirmação da rede. Isso costuma levar alguns segundos.",
       delayed:
-        "A rede ainda não confirmou este pagamento. Ele ainda pode ser concluído, então não envie de novo. A carteira continua tentando enquanto estiver aberta.",
+        "A carteira ainda não consegue ver o resultado deste pagamento. Ele pode já ter sido concluído ou ainda ser concluído, então não envie de novo. A carteira continua tentando enquanto estiver aberta.",
       rejected:
         "É pouco provável que este pagamento seja concluído, mas só dá para ter certeza depois que ele expirar. Você pode tentar de novo por aqui com segurança: o valor nunca será pago duas vezes.",
       ready:

@@ -324,6 +324,10 @@ export const start: Pick<
       "Envie e receba pagamentos com privacidade. Não precisa de cadastro, e suas chaves ficam neste navegador.",
     createWallet: "Criar carteira",
     haveWallet: "Já tenho uma carteira",
+    offer: "Oferta de troca",
+    offerLocked: "Desbloqueie sua carteira para ver a oferta. Nada é trocado até você confirmar.",
+    offerNoWallet:
+      "Este link contém uma oferta de troca de tokens. Para ver os detalhes, restaure sua carteira ou crie uma. Uma carteira nova começa vazia, então é preciso adicionar saldo antes de aceitar.",
     request: "Cobrança",
     requestLocked: "Desbloqueie sua carteira para ver os detalhes. Nada é enviado até você confirmar.",
     requestNoWallet:

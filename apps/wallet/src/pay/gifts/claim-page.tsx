@@ -3,13 +3,14 @@ import { Button, Field, LinkButton, Notice, Page, redirect, route, Waiting } fro
 import { useEffect, useState } from "preact/hooks";
 import { claimPath } from "../../codes/gift-link.ts";
 import { messages as transferMessages } from "../../errors/transfers/messages.ts";
-import { understand } from "../../recipients/payee.ts";
+import { type Understood, understand } from "../../recipients/payee.ts";
 import { serversOf } from "../../recipients/servers.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { giftSpend } from "../../spend/link-spends.ts";
 import { PrivacySection } from "../../spend/privacy-section.tsx";
 import { ConfirmButton, ReviewFacts } from "../../spend/review-parts.tsx";
 import { useSpendReview } from "../../spend/use-spend-review.ts";
+import { messages as payMessages } from "../messages.ts";
 import { ScanSheet } from "../scan/scan-sheet.tsx";
 import { findGoneState, type GiftPreview, lookUpGift } from "./gift-preview.ts";
 import { GiftSummary } from "./gift-summary.tsx";
@@ -24,7 +25,7 @@ export function ClaimPage() {
 export function EnterGift() {
   const { wallet } = useAccount();
   const [text, setText] = useState("");
-  const [isWrong, setWrong] = useState(false);
+  const [error, setError] = useState<string>();
   const [isScanning, setScanning] = useState(false);
   useEffect(() => {
     let isCurrent = true;
@@ -32,7 +33,7 @@ export function EnterGift() {
       (content) => {
         if (!isCurrent) return;
         if (content.kind === "gift") redirect(claimPath(content.code));
-        else setWrong(content.kind !== "nothing");
+        else setError(explainNoGift(content));
       },
       // The worker stops responding only when the wallet is locked.
       () => {},
@@ -48,7 +49,7 @@ export function EnterGift() {
         value={text}
         onInput={setText}
         hint={messages.claimHint}
-        error={isWrong ? messages.notGift : undefined}
+        error={error}
         autocomplete="off"
         spellcheck={false}
         suffix={<Button kind="quiet" icon="scan" label={messages.scan} onClick={() => setScanning(true)} />}
@@ -65,6 +66,12 @@ export function EnterGift() {
       )}
     </Page>
   );
+}
+
+function explainNoGift(content: Understood): string | undefined {
+  if (content.kind === "nothing") return undefined;
+  if (content.kind !== "problem" || content.problem === "otherCurrency") return messages.notGift;
+  return content.problem === "mistyped" ? messages.mistypedGift : payMessages.problems[content.problem];
 }
 
 function LinkedGift({ code }: { readonly code: string }) {

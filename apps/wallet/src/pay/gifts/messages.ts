@@ -62,6 +62,7 @@ export const messages = defineMessages("pay/gifts", {
   scan: "Scan QR code",
   checking: "Checking this gift…",
   notGift: "This isn’t a gift link or code",
+  mistypedGift: "This gift code is incomplete or has a typo. Copy it again.",
   claimFailed: "Couldn’t claim this gift",
   viewOnly: "A view-only account can’t create or claim gifts. Switch to another account.",
   otherGift: "Enter another gift",

@@ -11,7 +11,7 @@ export type Status =
   /** The wallet sends the payment only if the user asks, but a copy of its transaction could be confirmed. */
   | "ready"
   | "pending"
-  /** The payment is pending, but the network is slow or unreachable. */
+  /** The payment is pending, but the wallet cannot see its result, because the network or Fog is slow or unreachable. */
   | "delayed"
   /** A node rejected the payment, but may have forwarded it. */
   | "rejected"
@@ -44,7 +44,7 @@ export function statusOf(
   if (isCanceling(payment)) return "canceling";
   if (status.state === "underWay") {
     const isSlow = now - (attempt?.startedAt ?? createdAt.getTime()) > DELAYED_MS;
-    return isSlow || syncStatus.state === "offline" ? "delayed" : "pending";
+    return isSlow || syncStatus.state === "offline" || syncStatus.state === "lagging" ? "delayed" : "pending";
   }
   if (status.state === "waiting") return "waiting";
   // The call that was sending a stopped payment can take a while to end, especially in another tab.

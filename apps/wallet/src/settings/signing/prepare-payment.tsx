@@ -7,7 +7,7 @@ import { ExpiryWarning } from "../../pay/expiry-warning.tsx";
 import { messages as payMessages } from "../../pay/messages.ts";
 import { PayeeHead } from "../../pay/payee-head.tsx";
 import { RepeatWarning } from "../../pay/repeat-warning.tsx";
-import { type Payee, understand } from "../../recipients/payee.ts";
+import { type CodeProblem, type Payee, understand } from "../../recipients/payee.ts";
 import { useAccount } from "../../session/index.ts";
 import { quoteFee } from "../../spend/spend-review.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
@@ -21,6 +21,7 @@ export function PreparePayment() {
   const [code, setCode] = useState("");
   const [entry, setEntry] = useState<AmountEntry>({ typed: "" });
   const [problem, setProblem] = useState<Problem>();
+  const [codeProblem, setCodeProblem] = useState<CodeProblem>();
   const [order, setOrder] = useState<{
     readonly payee: Payee;
     readonly value: bigint;
@@ -31,6 +32,7 @@ export function PreparePayment() {
     setProblem(undefined);
     // The field reports text that cannot be read.
     const to = await understand(code, wallet, []).catch(() => undefined);
+    setCodeProblem(to?.kind === "problem" ? to.problem : undefined);
     if (to?.kind !== "payee" || to.payee.asked !== undefined) return setProblem("invalidRecipient");
     if (form.amount === undefined) return setProblem("invalidAmount");
     if (form.error === undefined) setOrder({ payee: to.payee, value: form.amount, tokenId: form.token.id });
@@ -56,7 +58,10 @@ export function PreparePayment() {
           value={code}
           spellcheck={false}
           autocomplete="off"
-          error={problem === "invalidRecipient" && messages.invalidRecipient}
+          error={
+            problem === "invalidRecipient" &&
+            (codeProblem ? payMessages.problems[codeProblem] : messages.invalidRecipient)
+          }
           onInput={setCode}
         />
         <SpendAmountField
