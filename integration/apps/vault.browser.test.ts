@@ -231,6 +231,12 @@ describe("restoring and protecting the web wallet", () => {
     await typeInto(page.getByLabel("Account name"), "Savings");
     await button(page, "Restore an account").click();
     await page.getByLabel("Word 1", { exact: true }).pressSequentially(`${words.join(" ")} `);
+    for (const goBack of [() => page.getByRole("link", { name: "Back" }).click(), () => page.goBack()]) {
+      await goBack();
+      expect(await page.getByLabel("Account name").inputValue()).toBe("Savings");
+      await button(page, "Restore an account").click();
+      await page.getByLabel("Word 13", { exact: true }).waitFor();
+    }
     await button(page, "Continue").click();
     await page.getByLabel("Word 13", { exact: true }).waitFor();
     await button(page, "Continue with 12 words").click();

@@ -76,6 +76,12 @@ export const stories = {
   ),
   "home/loading": story({ view: loadingView }),
   "home/lagging": story({ view: { syncStatus: { state: "lagging", behind: 1_204n }, asOf: new Date() } }),
+  "home/payment-unseen": story({
+    view: {
+      syncStatus: { state: "lagging", behind: 1n },
+      outbox: [samplePayment({ status: { state: "underWay" } })],
+    },
+  }),
   "home/wrong-clock": story({ view: { syncStatus: wrongClock } }),
   "home/wrong-clock-at-start": story({ view: { ...loadingView, syncStatus: wrongClock } }),
   "home/chain-changed": story({

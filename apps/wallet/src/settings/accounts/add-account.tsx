@@ -1,7 +1,8 @@
-import { Button, Field, go, Notice, Page } from "@mobilecoin-ts/ui";
+import { Button, Field, go, Notice, Page, useCloseOnBack } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { EnterPhrase } from "../../credentials/enter-phrase.tsx";
 import { PasswordPrompt } from "../../credentials/password-prompt.tsx";
+import { PhraseInput } from "../../credentials/phrase-input.ts";
 import { useTask } from "../../errors/use-task.ts";
 import { ConnectDevice } from "../../ledger-device/connect-device.tsx";
 import { messages as deviceMessages } from "../../ledger-device/messages.ts";
@@ -20,7 +21,15 @@ export function AddAccount() {
   const [backup, setBackup] = useState<Uint8Array>();
   // A backup has its own account names, so restoring asks for a missing name only after a phrase.
   const [unnamed, setUnnamed] = useState<AccountSource>();
+  const [phrase] = useState(() => new PhraseInput(vault));
   const { isBusy, run, error } = useTask();
+  const showPreviousStep = () => {
+    if (unnamed === undefined && backup === undefined) setSource(undefined);
+    setUnnamed(undefined);
+    setBackup(undefined);
+  };
+  const onBack = source === undefined ? undefined : showPreviousStep;
+  useCloseOnBack(onBack);
   const add = async (keys: AccountSource = {}) => {
     const added = await vault.addAccount({
       name: name.trim(),
@@ -41,7 +50,7 @@ export function AddAccount() {
   };
   if (source === "device") {
     return (
-      <Page title={deviceMessages.connect} back="/settings/accounts">
+      <Page title={deviceMessages.connect} back="/settings/accounts" onBack={onBack}>
         <div class="settings-narrow">
           <ConnectDevice vault={vault} network={network} onAccount={add} />
         </div>
@@ -50,11 +59,12 @@ export function AddAccount() {
   }
   if (source === "phrase" && unnamed === undefined) {
     return (
-      <Page title={messages.restoreAccount} back="/settings/accounts">
+      <Page title={messages.restoreAccount} back="/settings/accounts" onBack={onBack}>
         <div class="settings-narrow">
           {backup === undefined ? (
             <EnterPhrase
               vault={vault}
+              input={phrase}
               onPhrase={async (words) => (name.trim() === "" ? setUnnamed({ words }) : add({ words }))}
               onBackup={(_, file) => setBackup(file)}
             />
@@ -73,7 +83,11 @@ export function AddAccount() {
     );
   }
   return (
-    <Page title={unnamed ? messages.restoreAccount : messages.addAccount} back="/settings/accounts">
+    <Page
+      title={unnamed ? messages.restoreAccount : messages.addAccount}
+      back="/settings/accounts"
+      onBack={onBack}
+    >
       {!unnamed && <p>{messages.addText}</p>}
       <form
         class="settings-narrow"
