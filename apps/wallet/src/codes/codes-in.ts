@@ -2,6 +2,7 @@
  * Finds codes in pasted, scanned or dropped text. Only the characters around a code and the blanks inside it are
  * removed, so a mistyped code is never corrected. The wallet identifies a real code by its checksum.
  */
+import { formatMobUri } from "@mobilecoin-ts/wire";
 
 /** The minimum length of a code. Other currencies' addresses are much shorter. */
 const MIN_CODE_LENGTH = 90;
@@ -51,6 +52,16 @@ function* listCandidates(runs: readonly (readonly string[])[]): Generator<string
 function listNear(index: number): readonly number[] {
   const others = Array.from({ length: MAX_EDGE_WORDS }, (_, i) => [index - i - 1, index + i + 1]);
   return [index, ...others.flat()].filter((near) => near >= 0);
+}
+
+/** Returns a code as a `mob:` link with the numeric terms, such as a deadline, that follow it in a text. Without any, returns the code. */
+export function keepLinkTerms(code: string, text: string): string {
+  const [, ...rests] = cleanPasted(text).replace(/[\s>]/g, "").split(code);
+  const query = rests
+    .map((rest) => /^\/?(\?[\w=&.+-]*)/.exec(rest)?.[1])
+    .find((found) => found !== undefined);
+  const terms = Array.from(query?.matchAll(/[?&](\w+=[\d.]*\d)/g) ?? [], (match) => match[1]);
+  return terms.length === 0 ? code : `${formatMobUri(code)}?${terms.join("&")}`;
 }
 
 /** Returns the parts of a text that look like a code or a piece of one, whether or not they are valid. */

@@ -9,7 +9,7 @@ import {
   wentBackTo,
 } from "@mobilecoin-ts/ui";
 import { useEffect } from "preact/hooks";
-import { codesIn } from "../codes/codes-in.ts";
+import { codesIn, keepLinkTerms } from "../codes/codes-in.ts";
 import { claimPath } from "../codes/gift-link.ts";
 import { offerPath } from "../codes/offer-text.ts";
 import {
@@ -104,7 +104,8 @@ function Start({ flow }: { readonly flow: PayFlow }) {
     const { asked, code, fogHost } = payee;
     const amount = asked?.amount;
     // If the link's code is invalid, the user may choose an unrelated recipient.
-    const isLinked = codesIn(query.get("code") ?? "").includes(code);
+    const link = query.get("code") ?? "";
+    const isLinked = codesIn(link).some((found) => keepLinkTerms(found, link) === code);
     const returnUrl = isLinked ? readReturnUrl(route.value) : undefined;
     flow.begin(payee, typed);
     flow.change({ returnUrl });

@@ -72,7 +72,7 @@ test("keeps the original amount and the deadline of a checkout's link", async ()
   const terms = { total: 10n, expiresAt: 1_800_000_000 };
   const link = addLinkTerms((await wallet.paymentRequest({ amount: 7n })).uri, terms.total, terms.expiresAt);
   const webLink = `https://wallet.example/#/pay?${new URLSearchParams({ code: link, return: "https://a.example" })}`;
-  for (const text of [link, `Pay ${link}. Thanks`, `(${link})`, webLink]) {
+  for (const text of [link, `Pay ${link}. Thanks`, `(${link})`, `${wrap(link, 30, "\n")} thanks`, webLink]) {
     const input = await read(text);
     expect(input.kind === "payee" && readLinkTerms(input.payee.code), text).toEqual(terms);
   }

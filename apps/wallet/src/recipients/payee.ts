@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { PageWallet, ReadCode } from "@mobilecoin-ts/sdk/worker";
 import { BURN_ADDRESS_HASH, BURN_CODE } from "../codes/burn-address.ts";
-import { codesIn, hasOtherCode, listCodeLike } from "../codes/codes-in.ts";
+import { codesIn, hasOtherCode, keepLinkTerms, listCodeLike } from "../codes/codes-in.ts";
 import { readOfferText } from "../codes/offer-text.ts";
 import { sanitizeText } from "../codes/untrusted-text.ts";
 import type { Contact } from "../vault/records/contact-records.ts";
@@ -88,7 +88,7 @@ export async function understand(
     if (hasOtherCode(plain, code)) return problem("several");
     if (content.kind === "gift") return { kind: "gift", code };
     if (content.kind === "unknown") return { kind: "problem", problem: "newer" };
-    return { kind: "payee", payee: await payeeOf(wallet, code, content) };
+    return { kind: "payee", payee: await payeeOf(wallet, keepLinkTerms(code, plain), content) };
   }
   const bytes = await readOfferText(plain);
   if (bytes !== undefined) return { kind: "offer", bytes };
