@@ -1,6 +1,6 @@
 import { formatJson, readJson } from "@mobilecoin-ts/documents";
 import { memoryStore } from "@mobilecoin-ts/sdk";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { memoryVault } from "../../session/testing/memory-vault.ts";
 import { openTab } from "../testing/open-tab.ts";
 import { type GiftRecord, giftRecordsShape, openGiftRecords } from "./gift-records.ts";
@@ -66,3 +66,10 @@ test.each(["{}", "[1]", "[", '[{"remind_at": -1}]'])(
     expect(await vault.read(KIND)).toBe(json);
   },
 );
+
+test.each([undefined, "[]"])("does not write when it opens a missing or healthy record", async (json) => {
+  const vault = { ...memoryVault(), update: vi.fn(async () => undefined) };
+  await vault.write(KIND, json);
+  await openGiftRecords(vault, "test");
+  expect(vault.update).not.toHaveBeenCalled();
+});
