@@ -26,6 +26,7 @@ export {
 } from "./payments/model/payment-ids.ts";
 export { isPayoutKey, type PayoutKey, PayoutKeys, readIntentId } from "./payments/model/payout-keys.ts";
 export { canonicalLeg } from "./payments/model/terms.ts";
+export { TOMBSTONE_DISTANCE } from "./payments/pipeline.ts";
 export {
   type Conditions,
   computeMaxPayment,

@@ -8,6 +8,7 @@ import { formatFees, retryReporter } from "../../wallet/payment-messages.ts";
 import { isReverted } from "../../wallet/reverted.ts";
 import { formatWalletFlags } from "../../wallet/suggested-flags.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
+import { explainUnpayable } from "./check-rows.ts";
 import type { PlannedRow } from "./plan-payout.ts";
 import { describeResult, type RowResult } from "./result-file.ts";
 import type { TokenTotal } from "./review-payout.ts";
@@ -65,11 +66,12 @@ export async function payRows(payout: Payout): Promise<void> {
     } catch (cause) {
       await recordFailure(payout, row, cause);
       if (cause instanceof CliError) throw cause;
-      const outcome =
-        results.get(row)?.status === "unpaid" ? "was not paid" : "is not confirmed, and may be paid";
+      const isUnpaid = results.get(row)?.status === "unpaid";
+      const outcome = isUnpaid ? "was not paid" : "is not confirmed, and may be paid";
+      const remedy = isUnpaid ? explainUnpayable(cause)?.remedy : undefined;
       throw new CliError(`the payout stopped, because row ${row.number} ${outcome}`, {
         cause: formatFees(cause, row.amount.tokenId, session.network),
-        advice: `${suggestMerge(cause, options)}${RESUME}`,
+        advice: `${remedy === undefined ? suggestMerge(cause, options) : `${remedy}; then `}${RESUME}`,
       });
     }
   }

@@ -2,15 +2,14 @@
  * Maps a header's cells to the columns of a payout. Only standard headings and those that the user names are used: a
  * guessed id column would change the idempotency keys of a run that has already started.
  */
-import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
+import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
-import { findUnits } from "./find-units.ts";
-import { readToken } from "./read-amount.ts";
-import { quoteCell, RowError } from "./row-problems.ts";
+import { containsAddress } from "./find-addresses.ts";
+import { CONVERT_AMOUNTS, findHeadingUnits } from "./find-units.ts";
+import { quoteCell } from "./row-problems.ts";
 
 const COLUMNS = ["id", "address", "amount", "token", "name"] as const;
 const MAX_SHOWN_HEADINGS = 20;
-const ADDRESS_CODE = /[1-9A-HJ-NP-Za-km-z]{90}/;
 
 export type Column = (typeof COLUMNS)[number];
 
@@ -45,7 +44,12 @@ export function isHeader(headings: readonly string[], options: ColumnOptions): b
   return listMissing(headings, options).length === 0;
 }
 
-/** Reads a row that satisfies `isHeader`. @throws CliError if a heading is ambiguous. */
+/** Returns the index of the first heading that stands for a column, even if the header is ambiguous. */
+export function findFirstColumn(headings: readonly string[], column: Column, options: ColumnOptions): number {
+  return headings.findIndex((heading) => listMeanings(heading, options).includes(column));
+}
+
+/** Reads a row that satisfies `isHeader`. @throws CliError if a heading is ambiguous, or the amounts' unit is not a token. */
 export function readHeader(
   headings: readonly string[],
   row: number,
@@ -55,16 +59,16 @@ export function readHeader(
   const [id, address, amount = 0, token, name] = COLUMNS.map((column) =>
     findColumn(headings, column, row, options),
   );
-  const heading = headings[amount] ?? "";
-  const tokens =
-    options.amountColumn === undefined
-      ? readUnit(heading, row, network)
-      : findUnits(heading).flatMap(({ kind, text }) => (kind === "token" ? text : []));
+  const tokens = readTokens(headings[amount] ?? "", row, options, network);
   return { headings, columns: { id, address, amount, token, name }, tokens };
 }
 
 /** Returns the error for a file in which none of `rows` is a header. It describes the row that most resembles one. */
-export function explainMissingHeader(rows: readonly (readonly string[])[], options: ColumnOptions): CliError {
+export function explainMissingHeader(
+  rows: readonly (readonly string[])[],
+  options: ColumnOptions,
+  network: TokenSource,
+): CliError {
   const listFilled = (cells: readonly string[]) => cells.filter((cell) => cell !== "");
   const score = (cells: readonly string[]) =>
     listFilled(cells).length + COLUMNS.filter((column) => findLikely(cells, column)).length;
@@ -77,7 +81,7 @@ export function explainMissingHeader(rows: readonly (readonly string[])[], optio
   const expected = missing.map((column) => quoteCell(options[`${column}Column`] ?? column)).join(" and ");
   const problem = `the file has no header with the ${missing.length === 1 ? "column" : "columns"} ${expected}`;
   // A file without addresses may be a recovery phrase or a key file that was passed by mistake.
-  const hasAddress = rows.flat().some((cell) => ADDRESS_CODE.test(cell));
+  const hasAddress = rows.flat().some(containsAddress);
   if (headings.length === 0 || !hasAddress) {
     return new CliError(problem, {
       advice:
@@ -87,11 +91,16 @@ export function explainMissingHeader(rows: readonly (readonly string[])[], optio
   // A heading such as Recipient can be above either names or addresses.
   const [aboveAddress] = rows
     .filter((cells) => cells.length === header.length)
-    .flatMap((cells) =>
-      headings.filter((heading) => ADDRESS_CODE.test(cells[header.indexOf(heading)] ?? "")),
-    );
+    .flatMap((cells) => headings.filter((heading) => containsAddress(cells[header.indexOf(heading)] ?? "")));
+  const payable = headings.filter((heading) =>
+    findHeadingUnits(heading, network).every(({ kind }) => kind === "token"),
+  );
   const flags = missing.map((column) =>
-    formatFlag(column, (column === "address" ? aboveAddress : undefined) ?? findLikely(headings, column)),
+    formatFlag(
+      column,
+      (column === "address" ? aboveAddress : undefined) ??
+        findLikely(column === "amount" ? payable : headings, column),
+    ),
   );
   return new CliError(
     `${problem}; found ${headings.slice(0, MAX_SHOWN_HEADINGS).map(quoteCell).join(", ")}`,
@@ -110,6 +119,11 @@ export function suggestIdOption({ headings, columns }: Header): string | undefin
     "id",
   );
   return heading && formatFlag("id", heading);
+}
+
+/** Returns whether a heading appears to be above amounts. */
+export function resemblesAmount(heading: string): boolean {
+  return findLikely([heading], "amount") !== undefined;
 }
 
 function formatFlag(column: Column, heading: string | undefined): string {
@@ -171,16 +185,27 @@ function findColumn(
   return headings.indexOf(match);
 }
 
-function readUnit(heading: string, row: number, network: TokenSource): readonly string[] {
-  const unit = HEADINGS.amount.exec(normalize(heading))?.groups?.unit;
-  if (unit === undefined) return [];
-  try {
-    readToken(unit, network);
-    return [unit];
-  } catch (error) {
-    if (!(error instanceof RowError)) throw error;
-    throw new CliError(`row ${row}: the heading of the amounts has an ${error.message}`, {
-      advice: `rename the column to "amount (MOB)" with the token to pay, or add ${formatFlag("amount", heading)}`,
+/** Returns the tokens in the heading of the amounts. @throws CliError if it may have any other unit. */
+function readTokens(
+  heading: string,
+  row: number,
+  options: ColumnOptions,
+  network: TokenSource,
+): readonly string[] {
+  const suffix = HEADINGS.amount.exec(normalize(heading))?.groups?.unit;
+  if (suffix !== undefined && findUnit(suffix, network) !== undefined) return [suffix];
+  const units = findHeadingUnits(heading, network);
+  const other = units.find(({ kind }) => kind !== "token");
+  if (other !== undefined) {
+    throw new CliError(
+      `row ${row}: the heading of the amounts contains ${quoteCell(other.text)}, which is not a token; expected MOB, eUSD or a symbol that the network lists`,
+      { advice: CONVERT_AMOUNTS },
+    );
+  }
+  if (suffix !== undefined && options.amountColumn === undefined) {
+    throw new CliError(`row ${row}: the heading of the amounts has the extra text ${quoteCell(suffix)}`, {
+      advice: `if this column has the amounts to pay, add ${formatFlag("amount", heading)}`,
     });
   }
+  return units.map(({ text }) => text);
 }

@@ -86,10 +86,10 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["a token in an unknown column", `address,amount,Currency code\n${ann},1,eUSD`, /row 2: column 3 .*"eUSD"/],
   ["a token above the header", `Currency:,eUSD\naddress,amount\n${ann},1`, /row 3: the title .*"eUSD"/],
   ["a token in a remark", `address,amount,all in eUSD\n${ann},1,`, /row 2: the heading of column 3 .*"eUSD"/],
-  ["a currency in the title", `Wages (EUR)\naddress,amount\n${ann},1`, /row 3: the title .*"EUR".*--token/],
+  ["a currency in the title", `Wages (EUR)\naddress,amount\n${ann},1`, /row 1: the title .*"EUR"/],
   ["a currency in an unknown column", `address,amount,Ccy\n${ann},1,USD`, /row 2: column 3 .*"USD"/],
   ["an unknown word in a heading", `address,Amount due\n${ann},1`, /row 1: .*"due"/],
-  ["another currency", `address,amount (USD)\n${ann},1`, /row 1: .*"usd"/],
+  ["another currency", `address,amount (USD)\n${ann},1`, /row 1: .*"USD"/],
   ["a numbered amount column", `address,Amount 1\n${ann},1`, /no header/],
   ["two amount columns", `address,amount,Amount\n${ann},1,2`, /row 1: expected one amount column/],
   ["no header", `${ann},1`, /no header/],
@@ -98,16 +98,11 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["UTF-16 without a BOM", Buffer.from(CLEAN, "utf16le"), /not a text file/],
   ["Windows-1252 after a UTF-8 BOM", Buffer.from(`\xef\xbb\xbf\x80\n${CLEAN}`, "latin1"), /not a text file/],
   ["truncated UTF-16", Buffer.from(`\uFEFF${CLEAN}`, "utf16le").subarray(0, -1), /not a text file/],
+  ["a line in another encoding", Buffer.from(`\xef\xbb\xbf${CLEAN}`, "latin1"), /^line 2: /],
   ["a NUL byte", CLEAN.replace("Ben", "B\0n"), /not a text file/],
   ["an empty file", "", /no header/],
   ["too many rows", `address,amount\n${"a,1\n".repeat(5001)}`, /more than 5000 rows/],
 ])("rejects %s", (_, content, message) => expect(() => read(content)).toThrow(message));
-
-test("an explicit token takes precedence over a currency in ignored text", () => {
-  const list = (amount: string) => `Wages in USD\naddress;amount\n${ann};${amount}`;
-  const amounts = [read(list("5"), { token: 1n }), read(list("5 eUSD"))].map(([row]) => row?.amount);
-  expect(amounts).toEqual(Array(2).fill({ value: 5_000_000n, tokenId: 1n }));
-});
 
 test("a number in a unit column does not select a token", () => {
   expect(read(`address;amount;unit\n${ann};5;1`)[0]?.amount).toEqual({ value: 5n * MOB, tokenId: 0n });
@@ -149,14 +144,14 @@ describe("named columns", () => {
     const readUnder = (amountColumn: string) => read(`address;${amountColumn}\n${ann};5`, { amountColumn });
     expect(readUnder("Betrag (eUSD)")[0]?.amount.tokenId).toBe(1n);
     expect(readUnder("amountEUSD")[0]?.amount.tokenId).toBe(1n);
-    expect(() => readUnder("Betrag in €")).toThrow("would be paid in MOB");
+    expect(() => readUnder("Betrag in €")).toThrow("is not a token");
   });
 });
 
 test.each(["All amounts in euros", "Beträge in Euro", "en dólares", "US$", "in usd", "£", "\x80"])(
   "does not pay MOB under the Windows-1252 title %j",
   (title) => {
-    expect(() => read(Buffer.from(`${title}\n${CLEAN}`, "latin1"))).toThrow("would be paid in MOB");
+    expect(() => read(Buffer.from(`${title}\n${CLEAN}`, "latin1"))).toThrow("is not a token");
   },
 );
 
@@ -177,7 +172,7 @@ describe.each(["utf8", "latin1"] as const)("a %s list without a BOM", (encoding)
 
   test("keeps its currency sign among English prose", () => {
     const euro = encoding === "utf8" ? "€" : "\x80";
-    expect(() => read(list(`Wages in ${euro}`, prose.repeat(12)))).toThrow(/"€".*would be paid in MOB/);
+    expect(() => read(list(`Wages in ${euro}`, prose.repeat(12)))).toThrow(/"€", which is not a token/);
   });
 });
 
@@ -191,7 +186,7 @@ test.each([
   ["amountEUR", "", ""],
 ])("does not pay MOB under the headings %s%s", (amountColumn, heading, cell) => {
   expect(() => read(`address,${amountColumn}${heading}\n${ann},2${cell}`, { amountColumn })).toThrow(
-    "would be paid in MOB",
+    /is not a token|would be paid in MOB/,
   );
 });
 
@@ -234,12 +229,12 @@ const FIAT_TITLES = [
   ],
 ];
 
-test.each(FIAT_TITLES)("pays MOB under the title or heading %j only with --token 0", (text) => {
-  for (const list of [`${text}\naddress;amount\n${ann};5`, `address;amount;${text}\n${ann};5;x`]) {
-    expect(() => read(list)).toThrow(/would be paid in MOB.*--token 0/);
-    expect(read(list, { token: 0n })[0]?.amount).toEqual({ value: 5n * MOB, tokenId: 0n });
-  }
-  expect(() => read(`address;${text}\n${ann};5`, { amountColumn: text })).toThrow("would be paid in MOB");
+test.each(FIAT_TITLES)("never pays MOB under the title or heading %j", (text) => {
+  for (const list of [`${text}\naddress;amount\n${ann};5`, `address;amount;${text}\n${ann};5;x`])
+    expect(() => read(list, { token: 0n })).toThrow("is not a token");
+  expect(() => read(`address;${text}\n${ann};5`, { amountColumn: text, token: 0n })).toThrow(
+    "is not a token",
+  );
 });
 
 test.each([
@@ -307,7 +302,7 @@ describe("a token that the network lists", () => {
   test.each([
     ["amount,token", "5 FauxUSD,units of token 8192", "expected one unit"],
     ["amount,note", "1,250 FauxUSD", "ambiguous"],
-    ["amount,note", "5,FauxUSD", "not the default token"],
+    ["amount,note", "5,FauxUSD", "would be paid in MOB"],
   ])("rejects the columns %s with %s", (headings, cells, reason) => {
     expect(() => readListed(headings, cells)).toThrow(reason);
   });

@@ -8,19 +8,17 @@ import { type Amount, SdkError, type Token } from "@mobilecoin-ts/sdk";
 import { findUnit, getDefaultUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { resolveToken } from "../../wallet/token-option.ts";
-import { findUnits, readUnitCell } from "./find-units.ts";
 import { type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
 import { type Column, type ColumnOptions, suggestIdOption } from "./read-header.ts";
-import { readTable, type Table } from "./read-table.ts";
+import { readTable } from "./read-table.ts";
 import { quoteCell, RowError, rejectProblems } from "./row-problems.ts";
+import { type Remark, type RowUnit, readRemarks, rejectUnitRow, requireSameUnit } from "./stated-units.ts";
+import type { Table, TableRow } from "./table.ts";
 
 const MAX_BYTES = 8 * 2 ** 20;
 /** Longer cells are not decoded, because Base58 takes quadratic time. */
 const MAX_ADDRESS_LENGTH = 4_000;
 const MAX_AMOUNT_LENGTH = 64;
-/** The headings under which a cell is a currency, and not a person's name. */
-const CURRENCY_HEADINGS =
-  /currency|ccy|w(?:ä|ae)hrung|whg|devise|monnaie|moneda|divisa|moeda|[vw]aluta|\b(?:unit|einheit|unité)/i;
 
 export interface ListOptions extends ColumnOptions {
   readonly token?: bigint | string;
@@ -68,17 +66,18 @@ export function parseList(bytes: Uint8Array, options: ListOptions = {}, network?
   if (table.rows.length === 0) {
     throw new CliError("the file has no rows below its header", { advice: "add one row for each payment" });
   }
+  const remarks = readRemarks(table, network);
   const rows = new Map<string, PayoutRow>();
   const problems: string[] = [];
-  for (const { number, cells } of table.rows) {
+  for (const tableRow of table.rows) {
     try {
-      const row = readRow(table, number, cells, options, network);
+      const row = readRow(table, remarks, tableRow, options, network);
       const first = rows.get(row.identity);
       if (first !== undefined) throw new RowError(describeRepeat(row, first, idOption));
       rows.set(row.identity, row);
     } catch (error) {
       if (!(error instanceof RowError || error instanceof SdkError)) throw error;
-      problems.push(`row ${number}: ${error.message}`);
+      problems.push(`row ${tableRow.number}: ${error.message}`);
     }
   }
   rejectProblems(problems, "correct the file and repeat the command; this command sent nothing");
@@ -93,32 +92,30 @@ function describeRepeat({ id }: PayoutRow, first: PayoutRow, idOption: string | 
 
 function readRow(
   table: Table,
-  number: number,
-  cells: readonly string[],
+  remarks: readonly Remark[],
+  row: TableRow,
   options: ListOptions,
   network: TokenSource,
 ): PayoutRow {
+  const { number, cells } = row;
   const cell = (column: Column) => {
     const index = table.columns[column];
     return index === undefined ? undefined : (cells[index] ?? "");
   };
+  rejectUnitRow(table, row, network);
   requireAlignedCells(table, cells, options, network);
   const to = readAddress(cell("address") ?? "");
   const amountCell = cell("amount") ?? "";
   if (amountCell.length > MAX_AMOUNT_LENGTH) throw new RowError(`${quoteCell(amountCell)} is not an amount`);
   const { number: digits, unit } = splitUnit(amountCell);
-  const names = [cell("token") ?? "", unit, ...table.tokens].filter((name) => name !== "");
-  const selected = resolveToken(options.token, network);
-  const tokenId = readRowToken(names, network) ?? chooseDefaultToken(table, cells, selected?.id, network);
-  const amount = readAmount(
-    digits,
-    (names.length === 0 ? selected : readRowUnit(names, network)) ?? getDefaultUnit(tokenId),
-    options.decimalSeparator,
-  );
+  const names = [cell("token") ?? "", unit].filter((name) => name !== "");
+  const rowUnit = chooseUnit(table, names, resolveToken(options.token, network), network);
+  requireSameUnit(table, remarks, cells, rowUnit, network);
+  const amount = readAmount(digits, rowUnit.token, options.decimalSeparator);
   const id = cell("id");
   const identity =
     id === undefined
-      ? `address ${bytesToHex(to.viewPublicKey)} ${bytesToHex(to.spendPublicKey)} ${tokenId}`
+      ? `address ${bytesToHex(to.viewPublicKey)} ${bytesToHex(to.spendPublicKey)} ${amount.tokenId}`
       : `id ${normalizeId(id)}`;
   return { number, id, name: cell("name") ?? "", to, amount, identity };
 }
@@ -190,39 +187,22 @@ function readRowUnit(names: readonly string[], network: TokenSource): Token | un
   return first;
 }
 
-/** Returns the token for a row that specifies none. @throws RowError if text that is otherwise ignored contradicts it. */
-function chooseDefaultToken(
+/** Returns the unit that a row's cells, the heading of the amounts or `--token` select, or else MOB. */
+function chooseUnit(
   table: Table,
-  cells: readonly string[],
-  token: bigint | undefined,
+  inRow: readonly string[],
+  selected: Token | undefined,
   network: TokenSource,
-): bigint {
-  if (token === undefined && table.columns.token !== undefined)
-    throw new RowError("the token is missing; enter it, or add --token");
-  const tokenId = token ?? 0n;
-  const used = Object.values(table.columns);
-  const inCells = cells.flatMap((text, index) => {
-    if (used.includes(index)) return [];
-    const place = `column ${index + 1}`;
-    if (token === undefined && findUnit(text, network)) return [{ kind: "token", text, place }];
-    const units = CURRENCY_HEADINGS.test(table.headings[index] ?? "")
-      ? findUnits(text)
-      : [readUnitCell(text)];
-    return units.flatMap((unit) => (unit ? { ...unit, place } : []));
-  });
-  for (const { place, kind, text } of [...table.remarks, ...inCells]) {
-    if (kind === "token" && readToken(text, network) !== tokenId) {
-      throw new RowError(
-        `${place} contains ${quoteCell(text)}, which is not the default token; add a "token" column, select one with --token-column, or write the token after the amount`,
-      );
-    }
-    if (kind === "currency" && token === undefined) {
-      throw new RowError(
-        `${place} contains ${quoteCell(text)}, but the amount would be paid in MOB, without conversion; if it is in MOB, add --token 0, and otherwise convert it and write its token after it`,
-      );
-    }
+): RowUnit {
+  const names = [...inRow, ...table.tokens];
+  const tokenId = readRowToken(names, network);
+  if (tokenId !== undefined) {
+    const token = readRowUnit(names, network) ?? getDefaultUnit(tokenId);
+    return { token, source: inRow.length > 0 ? "row" : "heading" };
   }
-  return tokenId;
+  if (selected !== undefined) return { token: selected, source: "option" };
+  if (table.columns.token !== undefined) throw new RowError("the token is missing; enter it, or add --token");
+  return { token: getDefaultUnit(0n), source: "default" };
 }
 
 /** Removes the differences that spreadsheets introduce most often: letter case, and the leading zeros of a number. */

@@ -5,14 +5,9 @@ import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CsvError, parse } from "csv-parse/sync";
 import { chardet } from "jschardet";
 import { CliError } from "../../core/cli-error.ts";
-import { findUnits, type Unit } from "./find-units.ts";
-import {
-  type ColumnOptions,
-  explainMissingHeader,
-  type Header,
-  isHeader,
-  readHeader,
-} from "./read-header.ts";
+import { type ColumnOptions, explainMissingHeader, isHeader, readHeader } from "./read-header.ts";
+import type { Table, TableRow } from "./table.ts";
+import { rejectAddressesAbove, rejectAddressesBeside } from "./unpaid-addresses.ts";
 
 const MAX_ROWS = 5_000;
 /** The number of lines that are searched for the header. */
@@ -24,15 +19,11 @@ const PADDING = Buffer.from("\n\n\n");
 /** The encodings of a file without a byte order mark. */
 const ENCODINGS = ["utf-8", "windows-1252"];
 
-export interface Table extends Header {
-  readonly separator: string;
-  /** The units in the title and the headings that apply to every row without selecting its token, with their positions. */
-  readonly remarks: readonly (Unit & { readonly place: string })[];
-  /** The rows below the header that are not empty, with the numbers that a spreadsheet shows for them. */
-  readonly rows: readonly { readonly number: number; readonly cells: readonly string[] }[];
-}
-
-/** Returns the table in a file. @throws CliError if there is no header, the quotes are invalid, or it has too many rows. */
+/**
+ * Returns the table in a file.
+ *
+ * @throws CliError if there is no header, the quotes are invalid, it has too many rows, or a recipient is outside the table.
+ */
 export function readTable(bytes: Uint8Array, options: ColumnOptions, network: TokenSource): Table {
   const text = decode(bytes);
   const lines = text.split(/(?<=\n|\r(?!\n))/, MAX_TITLE_LINES);
@@ -44,27 +35,15 @@ export function readTable(bytes: Uint8Array, options: ColumnOptions, network: To
       const headings = readHeadings(line, separator);
       candidates.push(headings);
       if (!isHeader(headings, options)) continue;
-      const title = text.slice(0, offset - line.length);
-      const headerRow = countRows(title, separator) + 1;
-      const header = readHeader(headings, headerRow, options, network);
+      const title = readTitle(text.slice(0, offset - line.length), separator);
+      const headerRow = title.length + 1;
+      rejectAddressesAbove(title, { number: headerRow, cells: headings });
       const rows = readRows(text.slice(offset), separator, headerRow);
-      return { ...header, separator, remarks: findRemarks(title, header, rows), rows };
+      rejectAddressesBeside(headings, rows, options);
+      return { ...readHeader(headings, headerRow, options, network), separator, title, headerRow, rows };
     }
   }
-  throw explainMissingHeader(candidates, options);
-}
-
-function findRemarks(title: string, { headings, columns }: Header, rows: Table["rows"]): Table["remarks"] {
-  const inHeadings = headings.flatMap((heading, index) => {
-    const place =
-      index === columns.amount ? "the heading of the amounts" : `the heading of column ${index + 1}`;
-    // A token above an empty column is a remark, such as "all amounts in eUSD". Otherwise it describes its own column.
-    const isRemark = () => index !== columns.amount && rows.every(({ cells }) => !cells[index]);
-    return findUnits(heading).flatMap((unit) =>
-      unit.kind === "currency" || isRemark() ? { ...unit, place } : [],
-    );
-  });
-  return [...findUnits(title).map((unit) => ({ ...unit, place: "the title" })), ...inHeadings];
+  throw explainMissingHeader(candidates, options, network);
 }
 
 /** Returns a list's text. Invalid characters are rejected, because a replaced one could be a currency sign. */
@@ -73,28 +52,34 @@ function decode(bytes: Uint8Array): string {
   // breaks stop the library from treating a title such as "BMW" as an image's signature, or a final "é" as cut-off UTF-8.
   const sample = Buffer.concat([PADDING, bytes, PADDING]);
   const { encoding } = chardet.detect(sample, { includeEncodings: ENCODINGS, maxBytes: sample.length });
+  const label = getBOMEncoding(bytes) ?? encoding ?? "utf-8";
   try {
     // The built-in decoder of some Node.js releases loses the euro sign of Windows-1252.
-    const text = new TextDecoder(getBOMEncoding(bytes) ?? encoding ?? "utf-8", { fatal: true }).decode(bytes);
+    const text = new TextDecoder(label, { fatal: true }).decode(bytes);
     if (!text.includes("\0")) return text;
   } catch (error) {
     // The decoder throws a TypeError for an invalid character, which is reported below.
     if (!(error instanceof TypeError)) throw error;
   }
-  throw new CliError("the file is not a text file in a supported encoding, or is damaged", {
+  const lines = new TextDecoder(label).decode(bytes).split(/\r\n?|\n/);
+  const line = lines.findIndex((text) => text.includes("\0") || text.includes("\uFFFD")) + 1;
+  throw new CliError(`line ${line}: the file is not a text file in one supported encoding, or is damaged`, {
     advice: "save the list from your spreadsheet in CSV format, with UTF-8 encoding",
   });
 }
 
-/** Counts the rows that a spreadsheet shows for a title, in which a quoted cell can span several lines. */
-function countRows(title: string, delimiter: string): number {
-  const options = { delimiter, record_delimiter: LINE_ENDS, relax_column_count: true };
+/** Returns the rows that a spreadsheet shows for a title, in which a quoted cell can span several lines. */
+function readTitle(title: string, delimiter: string): readonly TableRow[] {
+  const read = (quote: boolean) =>
+    parse(title, { delimiter, record_delimiter: LINE_ENDS, relax_column_count: true, quote }).map(
+      (cells, index) => ({ number: index + 1, cells: cells.map(cleanCell) }),
+    );
   try {
-    return parse(title, options).length;
+    return read(true);
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
     // A title does not have to be valid CSV. Each of its lines is then a row.
-    return parse(title, { ...options, quote: false }).length;
+    return read(false);
   }
 }
 
@@ -113,8 +98,8 @@ function readHeadings(line: string, delimiter: string): readonly string[] {
   }
 }
 
-function readRows(text: string, delimiter: string, headerRow: number): Table["rows"] {
-  const rows: Table["rows"][number][] = [];
+function readRows(text: string, delimiter: string, headerRow: number): readonly TableRow[] {
+  const rows: TableRow[] = [];
   let number = headerRow;
   const collect = (record: string[]) => {
     const cells = record.map(cleanCell);

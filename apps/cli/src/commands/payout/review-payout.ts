@@ -5,6 +5,7 @@ import { tableLines } from "../../terminal/terminal.ts";
 import { parseAmountOption, resolveToken } from "../../wallet/token-option.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PayoutPlan, PlannedRow } from "./plan-payout.ts";
+import { formatRows } from "./row-problems.ts";
 
 export const NOT_SENT = "this command sent no new payment";
 
@@ -129,12 +130,5 @@ function describeRepeated(repeated: PayoutPlan["repeated"]): readonly string[] {
 /** Returns a count with row ranges, such as `4 (rows 2-4, 7)`. */
 function describeRows(rows: readonly PlannedRow[]): string {
   if (rows.length === 0) return "0";
-  const ranges: { first: number; last: number }[] = [];
-  for (const { number } of rows) {
-    const range = ranges.at(-1);
-    if (range?.last === number - 1) range.last = number;
-    else ranges.push({ first: number, last: number });
-  }
-  const text = ranges.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`)).join(", ");
-  return `${rows.length} (${rows.length === 1 ? "row" : "rows"} ${text})`;
+  return `${rows.length} (${formatRows(rows.map(({ number }) => number))})`;
 }

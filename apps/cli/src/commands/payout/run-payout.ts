@@ -7,6 +7,7 @@ import { printJson, printLine } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
+import { requirePayable } from "./check-rows.ts";
 import { payRows, RESUME } from "./pay-rows.ts";
 import { type PayoutPlan, type PlannedRow, planPayout } from "./plan-payout.ts";
 import { type ListOptions, readList } from "./read-list.ts";
@@ -37,14 +38,16 @@ export async function runPayout(
   scope.accounts.describe(account);
   const isConfirmed = dryRun || checkConfirmation(scope, options);
   const rule = { inputs: [file, options.passphraseFile], isOwn: isResultFile, overwrite: options.overwrite };
-  if (!dryRun) requireFreeOutput(output, rule);
+  requireFreeOutput(output, rule);
   const sending = {
-    interruptAdvice: `a payment may still complete; to finish the payout, ${RESUME}`,
+    interruptAdvice: dryRun ? NOT_SENT : `a payment may still complete; to finish the payout, ${RESUME}`,
     resume: { advice: `repeat it with --run ${run}, which pays no row twice` },
   };
 
-  await withWallet(scope, { ...options, account, ...(!dryRun && { sending }) }, async (session) => {
+  // A dry run opens the same session, so that it has the same checks. It submits nothing, because it never calls `approve`.
+  await withWallet(scope, { ...options, account, sending }, async (session) => {
     const plan = await planPayout(session, run, list.rows);
+    await requirePayable(session, plan.rows);
     const totals = await sumTotals(session, plan);
     const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`;
     const heading = Object.entries({ Network: network, From: account, Run: run });
