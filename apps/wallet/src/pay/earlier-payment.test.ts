@@ -6,9 +6,9 @@ const none = { paid: [], pending: [], remaining: undefined, hasUnknownShare: fal
 const mob = (value: bigint) => ({ value, tokenId: 0n });
 const paid = [mob(3n)];
 
-function describe(total: Partial<RequestTotal>): string | undefined {
+function describe(total: Partial<RequestTotal>, areHidden = false): string | undefined {
   const findToken = (tokenId: bigint) => ({ symbol: tokenId === 0n ? "MOB" : "eUSD", decimals: 0 });
-  const warning = describeEarlierPayments({ ...none, ...total }, findToken);
+  const warning = describeEarlierPayments({ ...none, ...total }, findToken, areHidden);
   return warning && `${warning.title}: ${warning.text}`.replace(/\s/g, " ");
 }
 
@@ -22,6 +22,10 @@ test("the warning states the total, and whether the request is paid in full", ()
     /request: You sent 3 MOB \+ 2 eUSD in total\. Continue/,
   );
   expect(describe({ hasUnknownShare: true })).toMatch(/request: A payment to several[^.]*\. Continue/);
+});
+
+test("the warning names no amount while balances are hidden", () => {
+  expect(describe({ paid, remaining: mob(2n) }, true)).toMatch(/^You already sent a payment\D*$/);
 });
 
 test("the warning has a date if the last payment's block has a timestamp", () => {

@@ -7,15 +7,16 @@ import { messages } from "./messages.ts";
 export function describeEarlierPayments(
   { paid, remaining, hasUnknownShare, lastPaidAt }: RequestTotal,
   findToken: (tokenId: bigint) => Token,
+  areAmountsHidden = false,
 ): { readonly title: string; readonly text: string } | undefined {
   if (paid.length === 0 && !hasUnknownShare) return undefined;
   const sent = paid.map(({ value, tokenId }) => amount(value, findToken(tokenId))).join(" + ");
   const time = timeOf({ time: lastPaidAt });
   const isPaidInFull = remaining?.value === 0n;
   const sentences: string[] = [];
-  if (paid.length > 0) sentences.push(messages.sentInTotal(sent));
+  if (paid.length > 0 && !areAmountsHidden) sentences.push(messages.sentInTotal(sent));
   if (hasUnknownShare) sentences.push(messages.sentInBatch);
-  if (!isPaidInFull && remaining !== undefined)
+  if (!isPaidInFull && remaining !== undefined && !areAmountsHidden)
     sentences.push(messages.stillUnpaid(amount(remaining.value, findToken(remaining.tokenId))));
   if (time !== undefined) sentences.push(messages.lastPaidOn(date(time)));
   sentences.push(isPaidInFull ? messages.paidInFullAdvice : messages.alreadyPaidAdvice);

@@ -2,6 +2,7 @@ import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
+import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
 import { InProgressNotice, type InProgressNoticeProps } from "../payments/in-progress-notice.tsx";
 import type { Payee } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
@@ -13,8 +14,9 @@ export function RepeatWarning({
   order,
 }: Pick<InProgressNoticeProps, "order"> & { readonly payee: Payee }) {
   const { network } = useSession();
+  const { areHidden } = useHiddenAmounts();
   const total = useRequestTotal(payee);
-  const warning = total && describeEarlierPayments(total, (tokenId) => tokenOf(network, tokenId));
+  const warning = total && describeEarlierPayments(total, (tokenId) => tokenOf(network, tokenId), areHidden);
   return (
     <>
       {warning !== undefined && (

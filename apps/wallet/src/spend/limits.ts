@@ -103,7 +103,7 @@ export async function quoteMerges(
   if (merges <= 0) return undefined;
   const { fee } = conditions;
   // `wallet.merge` adds a payment's fee to its goal, but these spends pay none in this token.
-  return { fee, tokenId, merges, goal: { amount: value > fee ? value - fee : 1n, outputs: inputs } };
+  return { fee, tokenId, merges, goal: { amount: value - fee, outputs: inputs } };
 }
 
 /** Returns the largest part of an offer that `available` can pay for. The price of a part is rounded up. */
