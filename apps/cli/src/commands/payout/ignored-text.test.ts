@@ -30,6 +30,8 @@ describe("an address that would not be paid", () => {
     ["address;amount;note\nANN;5;\n\n;5;BEN", /^row 4: column 3 /],
     ['name,address,amount\n"Ben,BEN,1\nAnn",ANN,5', /^row 2: column 1 /],
     ['refund,address,amount\n",BEN,1\n",ANN,5', /^row 2: column 1 /],
+    ['refund,address,amount\n"x,BEN,1\n",ANN,5', /^row 2: column 1 /],
+    ["address;amount\nANN,BEN;5", /^row 2: the address is not/],
     ["address;amount;refund address;amount2\nANN;5;BEN;1", /^row 2: column 3 /],
     ["address;amount;refund amount;refund address\nANN;5;1;BEN", /^row 2: column 4 /],
     [`${"BEN,1\n".repeat(23)}address,amount\nANN,5`, /3 more problems, in rows 21-23$/],
@@ -126,7 +128,7 @@ test.each<[string, ListOptions]>([
   ["address;amount (MOB);invoiced;original currency\nANN;5;6;EUR", {}],
   ["address;amount;fee (picoMOB);units;business unit\nANN;5;400;12;Sales", {}],
   ["ALL STAFF\nfirst name;address;amount\nEuro;ANN;5", {}],
-  ["id;name;address;amount\nUSD;Euro;ANN;5", {}],
+  ["id;name;address;amount\nUSD;mMOB;ANN;5", {}],
   ...["Net pay", "Amount due (MOB)", "Wypłata netto", "Bonus Q1 2027", "netPayMOB", "Pay 10/2027"].map(
     (amountColumn): [string, ListOptions] => [`address;${amountColumn}\nANN;5`, { amountColumn }],
   ),
