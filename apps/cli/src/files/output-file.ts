@@ -1,8 +1,10 @@
 import { randomUUID } from "node:crypto";
 import {
+  accessSync,
   type BigIntStats,
   chmodSync,
   chownSync,
+  constants,
   lstatSync,
   readFileSync,
   readlinkSync,
@@ -79,11 +81,25 @@ export function writeOutput(path: string, content: string | Uint8Array, rule: Ou
     else if (secret) writeFileAtomicallySync(realpathSync(path), content, { secret });
     else replace(realpathSync(path), content, target);
   } catch (cause) {
-    throw new CliError(`cannot write ${path}`, {
-      cause,
-      advice: "check that the directory exists and that you can write to it",
-    });
+    throw cannotWrite(path, cause);
   }
+}
+
+/** Checks that a new result can be created, without creating it. @throws CliError if its directory is missing or read-only. */
+export function requireWritableOutput(path: string): void {
+  if (statOf(path) !== undefined) return;
+  try {
+    accessSync(dirname(followBrokenLink(path)), constants.W_OK);
+  } catch (cause) {
+    throw cannotWrite(path, cause);
+  }
+}
+
+function cannotWrite(path: string, cause: unknown): CliError {
+  return new CliError(`cannot write ${path}`, {
+    cause,
+    advice: "check that the directory exists and that you can write to it",
+  });
 }
 
 /** Creates a file that only its owner can read. @throws CliError if the file exists or cannot be written. */

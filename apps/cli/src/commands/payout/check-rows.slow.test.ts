@@ -81,6 +81,8 @@ test.each([[["--dry-run"]], [[]]])(
 
 test("a dry run checks the result file", async () => {
   await expect(payout([[plain]], "--dry-run", "--output", dataDir)).rejects.toThrow("is a directory");
+  const missing = join(dataDir, "missing/result.csv");
+  await expect(payout([[plain]], "--dry-run", "--output", missing)).rejects.toThrow("cannot write");
 });
 
 test("an unreachable Fog blocks only the rows that are not paid or pending", async () => {

@@ -145,3 +145,9 @@ test.each<[string, ListOptions]>([
     ...["in NYC", "in March", "amount in USD: 20", "flash mob", "000", "amount in full"],
   ].map((note): [string, ListOptions] => [`address;amount;note\nANN;5;${note}`, {}]),
 ])("pays MOB for %j with %o", (list, options) => expect(read(list, options)).toEqual(FIVE_MOB));
+
+test("an unknown symbol above the amounts' heading is not paid as MOB", () => {
+  expect(() => read(",PEPE\naddress,amount\nANN,5")).toThrow(/^row 1: .*"PEPE", which is not a token/);
+  for (const title of [",MOB", ",TOTAL", "ACME,", ",March"])
+    expect(read(`${title}\naddress,amount\nANN,5`)).toEqual(FIVE_MOB);
+});

@@ -1,6 +1,6 @@
 import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
-import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
+import { requireFreeOutput, requireWritableOutput, writeOutput } from "../../files/output-file.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { printJson, printLine } from "../../terminal/terminal.ts";
@@ -39,6 +39,7 @@ export async function runPayout(
   const isConfirmed = dryRun || checkConfirmation(scope, options);
   const rule = { inputs: [file, options.passphraseFile], isOwn: isResultFile, overwrite: options.overwrite };
   requireFreeOutput(output, rule);
+  requireWritableOutput(output);
   const sending = {
     interruptAdvice: dryRun ? NOT_SENT : `a payment may still complete; to finish the payout, ${RESUME}`,
     resume: { advice: `repeat it with --run ${run}, which pays no row twice` },

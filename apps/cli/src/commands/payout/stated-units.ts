@@ -7,7 +7,7 @@
 import type { Token } from "@mobilecoin-ts/sdk";
 import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CONVERT_AMOUNTS, findNoteUnits, findUnits, readUnitCell, type Unit } from "./find-units.ts";
-import { fold } from "./label-words.ts";
+import { fold, isLabelWord } from "./label-words.ts";
 import { quoteCell, RowError, rejectProblems } from "./row-problems.ts";
 import type { Table, TableRow } from "./table.ts";
 
@@ -54,8 +54,15 @@ export function readRemarks(table: Table, network: TokenSource): readonly Remark
   };
 
   for (const row of table.title) readText(joinCells(row), row.number, "the title");
+  const { amount = 0 } = table.columns;
+  const last = table.title.at(-1);
+  // A symbol directly above the amounts' heading is the upper line of that heading. The first column has the title.
+  const symbol = amount > 0 ? /^\(?([A-Z]{2,6})\)?$/.exec(last?.cells[amount] ?? "")?.[1] : undefined;
+  if (last && symbol && !isLabelWord(symbol) && findUnits(symbol, network).length === 0)
+    problems.push(`row ${last.number}: the title contains ${quoteCell(symbol)}, which is not a token`);
+
   for (const [index, heading] of table.headings.entries()) {
-    if (index === table.columns.amount) continue;
+    if (index === amount) continue;
     const place = `the heading of column ${index + 1}`;
     const units = findUnits(heading, network);
     if (units.length === 0) continue;
