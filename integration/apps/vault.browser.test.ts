@@ -69,6 +69,13 @@ describe("restoring and protecting the web wallet", () => {
     await page.getByRole("heading", { name: "Security" }).waitFor();
   });
 
+  test("mentions a linked offer before there is a wallet", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const tab = await visitor.newPage();
+    await tab.goto(`${apps.wallet}#/pay/swap/take?offer=abc&v=1`);
+    await tab.getByText("This link holds an offer").waitFor();
+  });
+
   test("takes a phrase in parts, with or without paste events, and erases the database of an account that was not restored", async () => {
     await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
     const tab = await visitor.newPage();
@@ -113,9 +120,6 @@ describe("restoring and protecting the web wallet", () => {
     await tab.mouse.down();
     await button(tab, "Create wallet").waitFor();
     await expect.poll(listStores).toEqual([]);
-
-    await navigate(tab, "/pay/swap/take?offer=abc&v=1");
-    await tab.getByText("This link holds an offer").waitFor();
   });
 
   test("rejects a gift reminder that is mistyped or in the past", async () => {
