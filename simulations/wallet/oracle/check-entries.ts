@@ -159,8 +159,10 @@ function* checkEntry(block: ListedBlock, entry: HistoryEntry): Iterable<string> 
   const payees = landed.tx.prefix.outputs.flatMap((txOut) => openOutput(txOut) ?? []);
   const hashes = payees.map(({ holder }) => bytesToHex(shortAddressHash(holder.address)));
   const paysItself = payees.filter(({ holder, value }) => isOwn(holder) && value > 0n).length > 1;
-  if (entry.kind !== "sent" || paysItself) return;
   const external = payees.filter(({ holder }) => !isOwn(holder));
+  if (entry.kind === "selfTransfer")
+    yield* compare("amount that left the account", sumOf(external, entry.amount.tokenId), 0n);
+  if (entry.kind !== "sent" || paysItself) return;
   yield* compare("amount", entry.amount.value, sumOf(external, entry.amount.tokenId));
   if (entry.counterparties.some(({ addressHash }) => !hashes.includes(bytesToHex(addressHash))))
     yield "names a payee that its transaction did not pay";

@@ -1,6 +1,7 @@
 import {
   AccountKey,
   CHANGE_SUBADDRESS,
+  DEFAULT_SUBADDRESS,
   GIFT_CODE_SUBADDRESS,
   type PublicAddress,
   shortAddressHash,
@@ -12,7 +13,7 @@ import {
   type Memo,
   validateSenderMemo,
 } from "@mobilecoin-ts/transaction";
-import type { AccountKeys } from "../signing/account-keys.ts";
+import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
 import { type FoundTxOut, isGift, readMemo, type UnverifiedTxOut } from "./outputs/wallet-tx-out.ts";
 
 /** The other party of a payment, according to its memo. */
@@ -67,7 +68,7 @@ type MemoEntry = {
       readonly fee: bigint;
       /**
        * The number of recipients. `counterparty` is the last recipient. The number is 0 if only a fee was paid, as in a
-       * merge or a payment to the account's own change subaddress.
+       * merge or a payment to the account itself.
        */
       readonly recipients: number;
     }
@@ -93,7 +94,7 @@ export interface MemoReading {
   readonly source: UnverifiedTxOut | undefined;
   /** The account's outputs that the transaction is known to have created. */
   readonly created: readonly UnverifiedTxOut[];
-  /** The payee's output, if the account paid its own change subaddress. */
+  /** The payee's output, if the account paid itself. */
   readonly ownPayee?: UnverifiedTxOut | undefined;
 }
 
@@ -118,7 +119,8 @@ export class MemoReader {
   readonly #contacts: ReadonlyMap<string, { readonly name: string; readonly address: PublicAddress }>;
   readonly #firstUnverified: ReadonlyMap<bigint, BlockIndex>;
   readonly #unclaimed: readonly FoundTxOut[];
-  #changeHash: Uint8Array | undefined;
+  /** The hashes of the account's addresses, with and without Fog, by subaddress index. */
+  readonly #ownHashes = new Map<bigint, readonly Uint8Array[]>();
 
   /**
    * @param unverified All outputs whose spent status is unknown, oldest first.
@@ -165,7 +167,8 @@ export class MemoReader {
     return received.flatMap((output) => {
       const stated = statedPayment(returnMemoOf(output));
       if (stated === undefined) return [];
-      const outflow = this.#findOwnPayee(stated, received) ? stated.fee : stated.amount + stated.fee;
+      const ownPayee = this.#findOwnPayee(stated, received);
+      const outflow = ownPayee && isChange(ownPayee) ? stated.fee : stated.amount + stated.fee;
       return { output, explains: output.amount.value + outflow };
     });
   }
@@ -233,9 +236,10 @@ export class MemoReader {
       const ownPayee = this.#findOwnPayee(stated, unmatched);
       if (ownPayee !== undefined) {
         unmatched = unmatched.filter((other) => other !== ownPayee);
-        unexplained -= sent.fee;
+        // An output on the change subaddress is deducted where it is listed.
+        unexplained -= isChange(ownPayee) ? sent.fee : outlay;
         const feeOnly = { amount: 0n, fee: sent.fee, recipients: 0, counterparty: undefined };
-        const entry: MemoEntry = { kind: "sent", ...common, ...feeOnly };
+        const entry: MemoEntry = { kind: "sent", ...common, ...feeOnly, ...paymentRequestIdOf(memo) };
         readings.push({ entry, source: output, created: [ownPayee, output], ownPayee });
         continue;
       }
@@ -282,7 +286,9 @@ export class MemoReader {
       add({ kind: "sent", ...unknown, amount: unexplained, fee: 0n, recipients: 1 }, undefined, rest);
     if (unexplained < 0n && !mayHaveSpentMore)
       add({ kind: "received", ...unknown, amount: -unexplained }, undefined, rest);
-    return readings;
+    // The account's payment to itself is not income.
+    const ownPayees = new Set(readings.flatMap(({ ownPayee }) => ownPayee ?? []));
+    return readings.filter(({ source }) => source === undefined || !ownPayees.has(source));
   }
 
   /** Returns the unclaimed output to which a change output's funding memo refers, if there is one. */
@@ -296,21 +302,35 @@ export class MemoReader {
     );
   }
 
-  /** Returns the payee's output if a payment's only payee is the account's own change subaddress. */
+  /** Returns the payee's output if a payment's only payee is one of the account's own subaddresses. */
   #findOwnPayee(
     { amount, recipients, recipientHash }: StatedPayment,
     received: readonly UnverifiedTxOut[],
   ): UnverifiedTxOut | undefined {
     if (recipients !== 1 || recipientHash === undefined) return undefined;
-    this.#changeHash ??= shortAddressHash(this.#account.subaddress(CHANGE_SUBADDRESS));
-    // View keys cannot derive the hash of a Fog address. A payment of 0 needs no hash, because it cannot hide any funds.
-    if (amount > 0n && !equalBytes(recipientHash, this.#changeHash)) return undefined;
-    return received.find(
-      (output) =>
-        output.subaddressIndex === CHANGE_SUBADDRESS &&
-        output.amount.value === amount &&
-        (output.memo === undefined || output.memo.kind === "unused" || "senderHash" in output.memo),
-    );
+    const payees = received.filter((output) => {
+      const { amount: paid, memo, subaddressIndex } = output;
+      if (paid.value !== amount || subaddressIndex === GIFT_CODE_SUBADDRESS) return false;
+      if (returnMemoOf(output) !== undefined) return false;
+      if (memo !== undefined && memo.kind !== "unused" && !("senderHash" in memo)) return false;
+      // View keys cannot derive the hash of a Fog address. A cancellation needs no hash, because it cannot hide any funds.
+      if (amount === 0n && subaddressIndex === CHANGE_SUBADDRESS) return true;
+      return this.#isOwnHash(recipientHash, subaddressIndex);
+    });
+    // Another sender can pay the same amount to the same address in this block.
+    const namesAccount = ({ memo }: UnverifiedTxOut) =>
+      memo !== undefined && "senderHash" in memo && this.#isOwnHash(memo.senderHash, DEFAULT_SUBADDRESS);
+    return payees.find(namesAccount) ?? payees[0];
+  }
+
+  #isOwnHash(addressHash: Uint8Array, subaddressIndex: bigint): boolean {
+    const hashes =
+      this.#ownHashes.get(subaddressIndex) ??
+      [this.#account, viewKeyOf(this.#account)].map((keys) =>
+        shortAddressHash(keys.subaddress(subaddressIndex)),
+      );
+    this.#ownHashes.set(subaddressIndex, hashes);
+    return hashes.some((own) => equalBytes(own, addressHash));
   }
 
   #readSender(output: UnverifiedTxOut): Counterparty | undefined {

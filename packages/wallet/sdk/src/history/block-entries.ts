@@ -3,16 +3,20 @@
  * add up to the balance. Stored payments and offers take their own outputs first, by key image and public key. Memos explain
  * only the rest, so a stored payment can neither hide another device's spend nor make a forged memo look funded.
  */
+
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { AccountBlock } from "../account/archive/account-blocks.ts";
 import type { MemoReader } from "../account/memo-reader.ts";
+import { isGift } from "../account/outputs/wallet-tx-out.ts";
+import { findSyncedGift } from "../gifts/gift.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { PaymentSummary } from "../payments/journal/state.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
-import { type Explanation, type Flows, includesKey, subtractFlows } from "./block-flows.ts";
+import { type Explanation, type Flows, includesKey, locateEntry, subtractFlows } from "./block-flows.ts";
 import type { HistoryEntry } from "./entry.ts";
 import { readMemoEntries } from "./memo-entries.ts";
 import { explainOffer } from "./offer-entries.ts";
+import { joinOwnSwap } from "./own-swap.ts";
 import { explainPayment, listPayees } from "./payment-entries.ts";
 
 /** A stored payment, with the block's keys that led to it. */
@@ -87,10 +91,17 @@ async function joinBlock(
     rest = subtractFlows(rest, explanation.flows);
   };
   for (const { record } of candidates) add(explainPayment(memos, rest, record));
-  for (const input of rest.spent) add(await explainOffer(context, offerLog, rest, input));
-  const external = readMemoEntries(memos, rest).map((entry) =>
-    mayIncludeChange(context, entry) ? { ...entry, isIncomplete: true } : entry,
-  );
+  const readRest = () =>
+    readMemoEntries(memos, rest).map((entry) =>
+      mayIncludeChange(context, entry) ? { ...entry, isIncomplete: true } : entry,
+    );
+  const unexplained = readRest();
+  let external = joinOwnSwap(rest, unexplained);
+  if (external === undefined) {
+    const before = rest;
+    for (const input of rest.spent) add(await explainOffer(context, offerLog, rest, input));
+    external = rest === before ? unexplained : readRest();
+  }
   for (const candidate of candidates) {
     // The transaction that paid the key may be explained already, as an adopted payment.
     if (!entries.some((entry) => hasOutput(entry, candidate.keys)))
@@ -101,7 +112,24 @@ async function joinBlock(
     const mayBeOffer = entry.kind === "sent" && entry.fee === undefined && entry.paymentId === undefined;
     entries.push(mayBeOffer && !offerLog.covers(block.blockIndex) ? { ...entry, origin: "unknown" } : entry);
   }
+  for (const [i, entry] of entries.entries()) {
+    const gift = findGiftOutput(block, entry);
+    const giftNote = gift && (await findSyncedGift(context, gift.txOut.publicKey))?.note;
+    if (giftNote) entries[i] = { ...entry, giftNote };
+  }
   return entries.sort((a, b) => (a.id < b.id ? -1 : 1));
+}
+
+/** Returns the gift output that an entry created or spent, if any. */
+function findGiftOutput(block: Flows, { id, kind, outputKeys }: HistoryEntry) {
+  if (kind === "giftClaimed")
+    return block.spent.find(({ txOut }) => locateEntry(block, txOut.publicKey).id === id);
+  if (kind !== "giftFunded" && kind !== "giftCancelled") return undefined;
+  const created = block.received.filter(({ txOut }) => includesKey(outputKeys, txOut.publicKey));
+  if (kind === "giftFunded") return created.find(isGift);
+  return block.spent.find(({ globalIndex }) =>
+    created.some(({ memo }) => memo?.kind === "giftCodeCancellation" && memo.globalIndex === globalIndex),
+  );
 }
 
 /** Returns whether an outflow without a memo may include change that went to an untracked subaddress. */

@@ -106,6 +106,30 @@ test.each<[string, TxOut[], string[]]>([
     [outputTo(ownChange, 11n), changeAt(CHANGE_SUBADDRESS, 87n, 11n)],
     ["received 11", "sent 11"],
   ],
+  [
+    "a payment to an own subaddress with its change elsewhere",
+    [changeAt(7n, 93n, 5n, alice.defaultSubaddress), outputTo(alice.defaultSubaddress, 5n)],
+    ["selfTransfer 5"],
+  ],
+  [
+    "a payment to an own subaddress next to an equal deposit",
+    [
+      outputTo(alice.defaultSubaddress, 5n),
+      changeAt(CHANGE_SUBADDRESS, 93n, 5n, alice.defaultSubaddress),
+      outputTo(alice.defaultSubaddress, 5n),
+    ],
+    ["received 5", "selfTransfer 5"],
+  ],
+  [
+    "a payment to an own subaddress whose change equals the amount",
+    [changeAt(0n, 49n, 49n, alice.defaultSubaddress), outputTo(alice.defaultSubaddress, 49n)],
+    ["selfTransfer 49"],
+  ],
+  [
+    "a deposit that equals a payment to another account",
+    [outputTo(alice.defaultSubaddress, 11n), changeAt(CHANGE_SUBADDRESS, 87n, 11n)],
+    ["received 11", "sent 11"],
+  ],
 ])("the history reads %s", async (_, outputs, history) => {
   expect(await describeBlock(outputs)).toEqual(history);
 });
@@ -114,26 +138,21 @@ test("an outflow is incomplete if its change may be on an untracked subaddress",
   expect(await describeBlock([changeAt(7n, 87n, 11n)], { gapLimit: 0n })).toEqual(["sent 100?"]);
 });
 
-test("a payment to the change subaddress is the same self-transfer with and without the store", async () => {
-  const ledger = ledgerOfStrangers(25);
-  ledger.fund(alice.defaultSubaddress, [10n ** 12n]);
-  await using wallet = await walletOf(alice, ledger);
-  await wallet.pay({ to: ownChange, amount: 1n }, { idempotencyKey: "order" });
-  const { id, kind, amount, fee, balanceChanges, payeeCount } = (await readCheckedHistory(wallet))[0]!;
-  await using restored = await walletOf(alice, ledger);
-  expect(await readCheckedHistory(restored)).toMatchObject([
-    {
-      id,
-      kind,
-      amount,
-      fee,
-      balanceChanges,
-      payeeCount,
-      counterparties: [{ subaddressIndex: CHANGE_SUBADDRESS }],
-    },
-    { kind: "received" },
-  ]);
-});
+test.for([CHANGE_SUBADDRESS, 0n, 7n])(
+  "a payment to subaddress %i is the same self-transfer with and without the store",
+  async (subaddressIndex) => {
+    const ledger = ledgerOfStrangers(25);
+    ledger.fund(alice.defaultSubaddress, [10n ** 12n]);
+    await using wallet = await walletOf(alice, ledger);
+    await wallet.pay({ to: alice.subaddress(subaddressIndex), amount: 1n }, { idempotencyKey: "order" });
+    const { id, kind, amount, fee, balanceChanges, payeeCount } = (await readCheckedHistory(wallet))[0]!;
+    await using restored = await walletOf(alice, ledger);
+    expect(await readCheckedHistory(restored)).toMatchObject([
+      { id, kind, amount, fee, balanceChanges, payeeCount, counterparties: [{ subaddressIndex }] },
+      { kind: "received" },
+    ]);
+  },
+);
 
 test("a view-only wallet authenticates senders with the keys that the caller supplies", async () => {
   const payer = AccountKey.random();

@@ -82,7 +82,7 @@ function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
   };
 }
 
-/** Returns the amount and the payee of a payment to the account's own change subaddress, as the store would report them. */
+/** Returns the amount and the payee of a payment to the account itself, as the store would report them. */
 function describeOwnPayee(memos: MemoReader, { ownPayee, source }: MemoReading): Partial<HistoryEntry> {
   const memo = source && readChangeMemo(source);
   if (ownPayee === undefined || memo === undefined || !("recipientHash" in memo)) return {};

@@ -149,6 +149,32 @@ test("a maker without its store restores the swap from the offer", async () => {
   expect(await readCheckedHistory(restored)).toEqual(await readCheckedHistory(maker));
 });
 
+test.for([undefined, MOB])(
+  "taking an own offer costs only the fee on every device (fill: %s)",
+  async (fill) => {
+    network.fund(alice.defaultSubaddress, [20_000_000n], 1n);
+    await using maker = await openMaker();
+    await using taker = await walletOf(alice, network);
+    const offer = await maker.swaps.offer(give, want, fill ? { partial: { minFill: 1n } } : {});
+    await taker.swaps.accept(offer, fill ? { fill } : {});
+    await using restored = await openWallet({ account: alice, network: network.fog });
+    for (const wallet of [taker, maker, restored]) {
+      expect(await readCheckedHistory(wallet)).toMatchObject([
+        {
+          kind: "selfTransfer",
+          origin: wallet === taker ? "thisStore" : "otherDevice",
+          amount: toMob(5n * MOB - FEE),
+          fee: toMob(FEE),
+          balanceChanges: [toMob(-FEE)],
+          payeeCount: 0,
+        },
+        { kind: "received" },
+        { kind: "received" },
+      ]);
+    }
+  },
+);
+
 test("a cancelled offer costs only the fee", async () => {
   await using maker = await openMaker();
   await maker.swaps.cancel(await maker.swaps.offer(give, want));

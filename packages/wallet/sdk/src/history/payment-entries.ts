@@ -1,6 +1,7 @@
 import { CHANGE_SUBADDRESS, shortAddressHash } from "@mobilecoin-ts/account";
 import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import type { Amount } from "@mobilecoin-ts/transaction";
 import { type MemoReader, readChangeMemo } from "../account/memo-reader.ts";
 import type { AttemptSummary } from "../payments/journal/attempt.ts";
 import { isOpen, type PaymentSummary } from "../payments/journal/state.ts";
@@ -9,6 +10,7 @@ import { sumOf } from "../payments/plan/inputs.ts";
 import { type Explanation, type Flows, locateEntry, selectFlows, sumFlows } from "./block-flows.ts";
 import type { HistoryCounterparty, HistoryEntry } from "./entry.ts";
 import { readMemoEntries } from "./memo-entries.ts";
+import { describeOwnSwap } from "./own-swap.ts";
 
 const KINDS = {
   pay: "sent",
@@ -89,6 +91,8 @@ function describeBuilt(
   const addsFee = purpose === "pay" || purpose === "fundGift";
   // This is the output whose memo describes the payment, so the id is the same without the store.
   const anchor = (addsFee && outputs.find(({ role }) => role === "change")) || leg;
+  if (purpose === "swap" && costsOnly(flows, fee))
+    return { ...locateEntry(flows, anchor.publicKey), ...describeOwnSwap(flows.received, fee) };
   const change = findReceived(flows, anchor);
   const memo = change && readChangeMemo(change);
   const payees = listPayees(memos, flows, outputs);
@@ -113,6 +117,11 @@ function describeBuilt(
     subaddressIndex: kind === "giftReceived" ? change?.subaddressIndex : undefined,
     paymentRequestId: memo !== undefined && "paymentRequestId" in memo ? memo.paymentRequestId : undefined,
   };
+}
+
+/** Returns whether `fee` is the only effect that flows have on the balances. */
+function costsOnly(flows: Flows, fee: Amount): boolean {
+  return sumFlows({ received: [...flows.received, { amount: fee }], spent: flows.spent }).length === 0;
 }
 
 /** Describes a transaction whose terms the journal does not know, from its memo or else from its effect on the balance. */
