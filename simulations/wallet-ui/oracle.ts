@@ -6,6 +6,7 @@ import {
   describeIntent,
   type FinalView,
   type Intent,
+  type Statement,
   type TokenSymbol,
   type WalkEvent,
 } from "./record.ts";
@@ -20,6 +21,7 @@ const SYMBOLS = ["MOB", "eUSD"] as const;
 export interface Evidence {
   readonly events: readonly WalkEvent[];
   readonly views: readonly FinalView[];
+  readonly statements: readonly Statement[];
   readonly coins: readonly Coin[];
 }
 
@@ -42,6 +44,7 @@ export function findViolations(evidence: Evidence): string[] {
       [...checkPayment(outcome, views)].map((problem) => `${describeIntent(outcome.intent)} ${problem}`),
     ),
     ...checkShownBalances(evidence),
+    ...checkStatements(evidence),
     ...views.flatMap((view) =>
       [
         ...checkFinalBalances(view, coins),
@@ -57,9 +60,18 @@ export function findViolations(evidence: Evidence): string[] {
 function outcomesOf(events: readonly WalkEvent[], coins: readonly Coin[]) {
   const outcomes: Outcome[] = [];
   const strays: string[] = [];
+  const ownSwaps = events.flatMap((event) =>
+    event.type === "start" && event.intent.kind === "takeOffer" && isToSelf(event.intent)
+      ? blocksOf(event.intent, coins, [])
+      : [],
+  );
   for (const event of events) {
     if (event.type === "start") {
-      outcomes.push({ intent: event.intent, events: [event], blocks: blocksOf(event.intent, coins) });
+      outcomes.push({
+        intent: event.intent,
+        events: [event],
+        blocks: blocksOf(event.intent, coins, ownSwaps),
+      });
     } else if (event.type === "confirm") {
       const outcome = outcomes.find(({ intent }) => intent === event.intent);
       outcome?.events.push(event);
@@ -87,8 +99,18 @@ function isAbout(a: string, b: string): boolean {
   return Math.abs(Number(a) - Number(b)) < 0.003;
 }
 
-/** Returns the block index for each time that an intent took effect. */
-function blocksOf(intent: Intent, coins: readonly Coin[]): number[] {
+/** Returns whether an intent pays its own account, or takes that account's offer. */
+function isToSelf(intent: Intent): boolean {
+  if (intent.kind === "pay") return intent.to === intent.account;
+  return intent.kind === "takeOffer" && intent.maker.account === intent.account;
+}
+
+/**
+ * Returns the block index for each time that an intent took effect.
+ *
+ * @param ownSwaps The blocks in which an account took its own offer.
+ */
+function blocksOf(intent: Intent, coins: readonly Coin[], ownSwaps: readonly number[]): number[] {
   const created = (account: AccountName, token: TokenSymbol, less = 0n, isGift = false) =>
     coins
       .filter((coin) => coin.account === account && coin.token === token && coin.isGift === isGift)
@@ -105,9 +127,9 @@ function blocksOf(intent: Intent, coins: readonly Coin[]): number[] {
     case "takeOffer":
       return created(intent.account, "eUSD", TOKENS.eUSD.fee);
     case "cancelOffer":
-      // No other operation costs exactly one eUSD fee, and an account cancels at most one offer in a walk.
+      // Only an own swap also costs exactly one eUSD fee, and an account cancels at most one offer in a walk.
       return [...changesOf(coins, intent.account, "eUSD")]
-        .filter(([, change]) => change === -TOKENS.eUSD.fee)
+        .filter(([block, change]) => change === -TOKENS.eUSD.fee && !ownSwaps.includes(block))
         .map(([block]) => block);
   }
 }
@@ -170,6 +192,33 @@ function* checkFinalBalances({ account, balances }: FinalView, coins: readonly C
   }
 }
 
+/** Checks that each statement adds up to the ledger's balance, and that all devices of an account have the same totals. */
+function* checkStatements({ statements, coins }: Evidence) {
+  for (const token of SYMBOLS) {
+    const firstTotals = new Map<AccountName, string>();
+    for (const { account, device, rows } of statements) {
+      let received = 0n;
+      let sent = 0n;
+      let fees = 0n;
+      for (const row of rows.filter((one) => one.token === token)) {
+        const amount = units(row.amount, token);
+        if (amount > 0n) received += amount;
+        else sent -= amount;
+        fees += units(row.fee, token);
+      }
+
+      const subject = `the ${token} statement of ${account} on ${device}`;
+      const sum = received - sent - fees;
+      const balance = balancesOf(coins, account, token).at(-1);
+      if (sum !== balance) yield `${subject} adds up to ${sum} units, but the ledger has ${balance}`;
+      const totals = `${received} received, ${sent} sent and ${fees} in fees`;
+      const first = firstTotals.get(account) ?? totals;
+      firstTotals.set(account, first);
+      if (totals !== first) yield `${subject} has ${totals}, but another device has ${first}`;
+    }
+  }
+}
+
 /** Checks that each block's rows add up to the change in the balance. A row may leave out its reviewed fee. */
 function* checkActivitySums(
   { account, activity }: FinalView,
@@ -209,6 +258,10 @@ function findReviewedFee({ events }: Outcome): bigint {
 /** Checks that each transaction in the ledger has a row with the right label and amount. */
 function* checkActivityRows(view: FinalView, outcomes: readonly Outcome[]) {
   for (const { intent, blocks } of outcomes) {
+    if (isToSelf(intent)) {
+      if (blocks.length > 0 && intent.account === view.account) yield* checkFeeRow(view, intent, blocks);
+      continue;
+    }
     for (const [actor, category] of expectedRows(intent, outcomes)) {
       if (blocks.length === 0 || actor.account !== view.account) continue;
       // Only the device that made a swap can distinguish it from a payment.
@@ -222,6 +275,15 @@ function* checkActivityRows(view: FinalView, outcomes: readonly Outcome[]) {
       if (!isListed) yield `no "${category}" row in block ${blocks[0]} shows ${describeIntent(intent)}`;
     }
   }
+}
+
+/** Checks that a transaction within one account has a row for its fee, and none for its amount, on every device. */
+function* checkFeeRow({ activity }: FinalView, intent: Intent, blocks: readonly number[]) {
+  const rows = activity.filter(({ blockIndex }) => blockIndex === blocks[0]);
+  const category = intent.kind === "pay" ? "selfTransfer" : "fee";
+  const hasAmount = rows.some(({ amount }) => isAbout(amount.replace(/^[+-]/, ""), intent.amount));
+  if (hasAmount || !rows.some((row) => row.category === category))
+    yield `${describeIntent(intent)} is not one "${category}" row in block ${blocks[0]}`;
 }
 
 function expectedRows(intent: Intent, outcomes: readonly Outcome[]): (readonly [Actor, string])[] {
@@ -273,7 +335,7 @@ function* checkAlarm({ device, account }: Actor, outcomes: readonly Outcome[], e
 
 function spendersOf(intent: Intent): readonly Actor[] {
   if (intent.kind === "claimGift") return [];
-  return intent.kind === "takeOffer" ? [intent, intent.maker] : [intent];
+  return intent.kind === "takeOffer" && !isToSelf(intent) ? [intent, intent.maker] : [intent];
 }
 
 /** Returns the change in an account's balance for each block that involves it. Unclaimed gifts are not in a balance. */

@@ -2,8 +2,8 @@
 
 export type AccountName = "alice" | "savings" | "bob";
 
-/** A browser profile. The laptop has two tabs and two accounts, and shares the `alice` account with the phone. */
-export type DeviceName = "laptop" | "phone" | "bob";
+/** A browser profile. The laptop has two tabs and two accounts, and shares the `alice` account with the phone. After the walk, a spare device restores every account. */
+export type DeviceName = "laptop" | "phone" | "bob" | "spare";
 
 export type TokenSymbol = "MOB" | "eUSD";
 
@@ -59,6 +59,11 @@ interface ActivityRow {
   readonly token: string;
   /** The amount, which starts with a sign if the row shows one. */
   readonly amount: string;
+}
+
+/** An account's exported statement after the walk. Amounts and fees are decimals. */
+export interface Statement extends Actor {
+  readonly rows: readonly { readonly token: string; readonly amount: string; readonly fee: string }[];
 }
 
 /** An account's screens after the walk, when the device is online and no payment is pending. */

@@ -36,7 +36,8 @@ export async function runWalk(
       const views: FinalView[] = [];
       for (const actor of world.actors) views.push(await world.finalView(actor, lastBlock));
       if ((await readLedger(apps.dataDir, new Map())).lastBlock !== lastBlock) continue;
-      return findViolations({ events: world.events, views, coins });
+      const statements = await world.readStatements(lastBlock);
+      return findViolations({ events: world.events, views, statements, coins });
     }
   };
   const violations = await walk().catch((error: unknown) => [`the walk could not continue: ${error}`]);

@@ -12,12 +12,13 @@ const STEPS = [
   ...(["createGift", "createGift", "claimGift", "cancelGift"] as const),
   ...(["createOffer", "createOffer", "takeOffer", "cancelOffer"] as const),
   ...(["payEqual", "payUnselected", "changeFee"] as const),
+  ...(["paySelf", "takeOwnOffer", "takeOwnOfferOnPhone"] as const),
 ] as const;
 type Step = (typeof STEPS)[number];
 
 const LAPTOP: Actor = { device: "laptop", account: "alice" };
 const PHONE: Actor = { device: "phone", account: "alice" };
-const PHONE_STEPS: readonly Step[] = ["payFromPhone", "payEqual", "payUnselected"];
+const PHONE_STEPS: readonly Step[] = ["payFromPhone", "payEqual", "payUnselected", "takeOwnOfferOnPhone"];
 
 const NODE_ATTESTATION = /attest\.AttestedApi\/Auth$/;
 const RING_QUERY = /FogMerkleProofAPI\/GetOutputs$/;
@@ -107,6 +108,8 @@ export class Walker {
     await this.#leaveUnsent(LAPTOP, "savings", amount);
     await this.#payUnselected("bob", amount);
     await this.#changeFee(bob);
+    await this.#pay(LAPTOP, undefined, "alice");
+    await this.#takeOwnOffer(LAPTOP, PHONE);
   }
 
   async walk(stepCount: number): Promise<void> {
@@ -151,6 +154,9 @@ export class Walker {
     return {
       pay: anyActor((actor) => this.#pay(actor, this.#interruptions.draw())),
       payFromPhone: [() => this.#pay(PHONE, this.#maybeInterruption())],
+      paySelf: anyActor((actor) => this.#pay(actor, this.#maybeInterruption(), actor.account)),
+      takeOwnOffer: anyActor((actor) => this.#takeOwnOffer(actor, actor)),
+      takeOwnOfferOnPhone: [() => this.#takeOwnOffer(LAPTOP, PHONE)],
       payEqual: [() => this.#payEqual()],
       payUnselected: [() => this.#payUnselected()],
       changeFee: anyActor((actor) => this.#changeFee(actor)),
@@ -168,7 +174,10 @@ export class Walker {
           wallet.reviewGiftCancellation(gift.page ?? ""),
         ),
       ),
-      createOffer: anyActor((actor) => this.#createOffer(actor), this.#actors.filter(canOffer)),
+      createOffer: anyActor(
+        async (actor) => this.#offers.push(await this.#createOffer(actor)),
+        this.#actors.filter(canOffer),
+      ),
       takeOffer: anyLink(this.#offers, "takeOffer", (actor, offer) =>
         this.#use(
           offer,
@@ -274,16 +283,22 @@ export class Walker {
     this.#gifts.push({ owner: actor, amount: intent.amount, ...shared, tried: new Set() });
   }
 
-  async #createOffer(actor: Actor): Promise<void> {
+  async #createOffer(actor: Actor): Promise<Shared> {
     const amount = this.#newAmount();
     const tab = await this.#online(actor);
     this.#world.log(tab, { type: "action", text: `createOffer ${amount} by ${actor.account}` });
-    this.#offers.push({
-      owner: actor,
-      amount,
-      link: await tab.wallet.createOffer(amount, amount),
-      tried: new Set(),
-    });
+    return { owner: actor, amount, link: await tab.wallet.createOffer(amount, amount), tried: new Set() };
+  }
+
+  /** Creates an offer and takes it with the same account. It is never shared, so it reserves an output only briefly. */
+  async #takeOwnOffer(maker: Actor, taker: Actor): Promise<void> {
+    const { amount, link } = await this.#createOffer(maker);
+    const intent: Intent = { ...taker, kind: "takeOffer", amount, maker };
+    const tab = await this.#start(intent);
+    const confirm = await tab.wallet.reviewOffer(link);
+    if (confirm === undefined) throw new Error(`the wallet reports its own new offer of ${amount} as closed`);
+    await this.#finish(tab, intent, confirm, undefined);
+    await tab.wallet.waitForStatus("confirmed");
   }
 
   #hasConfirmed(kind: Intent["kind"]): boolean {

@@ -1,9 +1,11 @@
 /** The devnet, the browser tabs and the record of one walk. */
+import { readFile } from "node:fs/promises";
 import { mnemonicFromEntropy } from "@mobilecoin-ts/account";
 import { commandDevnet } from "@mobilecoin-ts/devnet";
-import type { BrowserContext } from "playwright-core";
+import type { BrowserContext, Page } from "playwright-core";
 import { messages as activityMessages } from "../../apps/wallet/src/activity/messages.ts";
 import { CONFIRMED_PREFIX } from "../../apps/wallet/src/browser/local-storage.ts";
+import { messages as historyMessages } from "../../apps/wallet/src/home/history/messages.ts";
 import { messages as start } from "../../apps/wallet/src/start/messages.ts";
 import type { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { ALARM_TITLE, WalletPage } from "../../testkit/apps/wallet-page.ts";
@@ -11,13 +13,14 @@ import { readWalletView, type WalletView } from "../../testkit/apps/wallet-view.
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
 import { WINDOW } from "../../testkit/browser/driver.ts";
 import type { FuzzRandom } from "../fuzz/random.ts";
-import type { AccountName, Actor, DeviceName, FinalView, Sighting, WalkEvent } from "./record.ts";
+import type { AccountName, Actor, DeviceName, FinalView, Sighting, Statement, WalkEvent } from "./record.ts";
 
 /** The accounts on each device. */
 const ACCOUNTS: Readonly<Record<DeviceName, readonly [AccountName, ...AccountName[]]>> = {
   laptop: ["alice", "savings"],
   phone: ["alice"],
   bob: ["bob"],
+  spare: ["alice", "savings", "bob"],
 };
 
 /** An account's initial outputs. It needs several, because each unsent payment and open offer reserves one. */
@@ -30,6 +33,7 @@ export interface Tab {
   readonly name: string;
   readonly device: DeviceName;
   readonly context: BrowserContext;
+  readonly page: Page;
   readonly wallet: WalletPage;
 }
 
@@ -138,6 +142,26 @@ export class World {
     return { ...actor, balances, activity, outbox: payments.map(({ id }) => id) };
   }
 
+  /** Restores every account on the spare device, and exports all devices' statements as of `blockIndex`. */
+  async readStatements(blockIndex: bigint): Promise<readonly Statement[]> {
+    this.tabs.push(await this.#addDevice("spare"));
+    const restored = ACCOUNTS.spare.map((account): Actor => ({ device: "spare", account }));
+    const statements: Statement[] = [];
+    for (const actor of [...this.actors, ...restored]) {
+      const { wallet, page } = await this.settle(actor);
+      await wallet.waitForBlock(blockIndex);
+      await wallet.activity();
+      await page.getByRole("button", { name: historyMessages.export }).click();
+      await page.getByRole("dialog").getByText("JSON", { exact: true }).click();
+      const [download] = await Promise.all([
+        page.waitForEvent("download"),
+        page.getByRole("dialog").getByRole("button", { name: historyMessages.download }).click(),
+      ]);
+      statements.push({ ...actor, rows: JSON.parse(await readFile(await download.path(), "utf8")) });
+    }
+    return statements;
+  }
+
   /** Opens Home and waits for the payments that were interrupted before being stored, which it lists asynchronously. */
   async #waitForInterrupted(wallet: WalletPage, { account }: Actor): Promise<void> {
     const ids = this.events.flatMap((event) =>
@@ -179,7 +203,13 @@ export class World {
       new MutationObserver(() => recordView((${readWalletView})(${JSON.stringify(ALARM_TITLE)})))
         .observe(document, { subtree: true, childList: true, characterData: true, attributeFilter: ["data-status"] });
     `);
-    return { name, device, context, wallet: await WalletPage.open(chromiumDriver(page), this.#apps.wallet) };
+    return {
+      name,
+      device,
+      context,
+      page,
+      wallet: await WalletPage.open(chromiumDriver(page), this.#apps.wallet),
+    };
   }
 
   async #fund(address: string): Promise<void> {
