@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { ui as german } from "../../apps/ui/src/locales/de.ts";
 import { SAMPLE_CODE } from "../../apps/wallet/src/session/testing/sample-session.ts";
 import { Gallery } from "../../scripts/apps/gallery/gallery.ts";
@@ -7,6 +7,9 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 
 const chromium = findChromium();
+
+/** The stories of other apps, and those whose amounts are being entered or reviewed. */
+const UNMASKED_STORIES = /^(?:ui|explorer|tour)\//;
 
 describe.skipIf(chromium === undefined)("app screens", () => {
   let gallery: Gallery;
@@ -23,6 +26,48 @@ describe.skipIf(chromium === undefined)("app screens", () => {
       found.push(...(await gallery.findings()).map((finding) => `${name}: ${finding}`));
     }
     expect(found).toEqual([]);
+  });
+
+  test("show only the amounts that are being entered or reviewed while balances are hidden", async () => {
+    const hide = (isHidden: boolean) =>
+      gallery.frame.evaluate((value) => {
+        globalThis.hidesSampleBalances = value;
+      }, isHidden);
+    await hide(true);
+    onTestFinished(() => hide(false));
+    const leaks: string[] = [];
+    for (const name of gallery.names.filter((story) => !UNMASKED_STORIES.test(story))) {
+      await gallery.show(name);
+      const text = await gallery.frame.evaluate(() =>
+        [
+          document.title,
+          document.body.textContent,
+          ...[...document.querySelectorAll("[aria-label], [title], [alt]")].flatMap((element) =>
+            ["aria-label", "title", "alt"].map((attribute) => element.getAttribute(attribute)),
+          ),
+        ].join("\n"),
+      );
+      const amounts = text.match(/\d[\d.,]*\s(?:MOB|eUSD)/g);
+      if (amounts !== null) leaks.push(`${name}: ${amounts.join(", ")}`);
+    }
+    expect(leaks).toEqual([]);
+  });
+
+  test("a receipt's result disappears when its text is replaced", async () => {
+    await gallery.show("history/receipt-valid");
+    const result = gallery.frame.getByText(/25\sMOB/);
+    await result.waitFor();
+    await gallery.frame.getByRole("textbox").pressSequentially("x");
+    await result.waitFor({ state: "detached" });
+    expect(await gallery.findings()).toEqual([]);
+  });
+
+  test.for([
+    ["settings/devices-gift", "Geschenk storniert"],
+    ["payments/canceled", "Stornierungsgebühr"],
+  ] as const)("%s shows %s", async ([story, text]) => {
+    await gallery.show(story);
+    expect(await gallery.frame.getByText(text).count()).toBe(1);
   });
 
   test.for([

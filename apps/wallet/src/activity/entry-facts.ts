@@ -21,7 +21,7 @@ export function splitByToken(entry: HistoryEntry): readonly HistoryEntry[] {
       ...entry,
       kind: "received",
       tokenId,
-      amount: value,
+      amount: value < 0n ? -value : value,
       change: value,
       positions: entry.positions.slice(1),
     },

@@ -1,13 +1,11 @@
 import { type IconName, Initial, Row, RowIcon, Seal, time, Verbatim } from "@mobilecoin-ts/ui";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
-import { nameAddress } from "../recipients/name-address.ts";
 import { BURN } from "../recipients/payee.ts";
 import { type HistoryEntry, tokenOf, useSession } from "../session/index.ts";
 import { timeOf } from "./entry-facts.ts";
-import { addOtherRecipients, labelEntry } from "./entry-title.ts";
+import { addOtherRecipients, describeEntry, type EntryText, labelEntry } from "./entry-title.ts";
 import { listedAmount } from "./listed-amount.ts";
 import { messages } from "./messages.ts";
-import { useAddress } from "./use-address.ts";
 
 const ICONS: Readonly<Record<HistoryEntry["category"], IconName>> = {
   received: "receive",
@@ -40,6 +38,7 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
   const isPayment = category === "received" || category === "sent";
   const showsCounterparty = isPayment && !hideCounterparty && !entry.isTransfer;
   const name = showsCounterparty ? entry.name : undefined;
+  const text = describeEntry(entry, network);
   const timestamp = timeOf(entry);
   const isClaim = category === "giftClaimed";
   const remark = isClaim ? messages.alreadyDeducted : undefined;
@@ -53,7 +52,7 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
       title={
         name === undefined ? (
           showsCounterparty && category === "sent" ? (
-            <UnnamedRecipient entry={entry} />
+            <UnnamedRecipient entry={entry} text={text} />
           ) : (
             labelEntry(entry)
           )
@@ -66,7 +65,7 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
           </>
         )
       }
-      detail={entry.note ?? (timestamp === undefined ? undefined : time(timestamp))}
+      detail={text.note ?? (timestamp === undefined ? undefined : time(timestamp))}
       trailing={
         <span class={isClaim ? "quiet" : "entry-amounts"}>
           {proceeds && (
@@ -81,14 +80,11 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
 }
 
 /** Shows the address that a payment went to. Only the device that sent the payment knows it. */
-function UnnamedRecipient({ entry }: { readonly entry: HistoryEntry }) {
-  const { network } = useSession();
-  const address = useAddress(entry);
-  if (address === undefined) return <>{labelEntry(entry)}</>;
-  if (address === BURN.address) return <>{messages.burned}</>;
+function UnnamedRecipient({ entry, text }: { readonly entry: HistoryEntry; readonly text: EntryText }) {
+  if (text.name === undefined || entry.address === BURN.address) return <>{text.title}</>;
   return (
     <Verbatim within={(value) => messages.sentTo(addOtherRecipients(entry, value))}>
-      <span class="short-code">{nameAddress(address, network)}</span>
+      <span class="short-code">{text.name}</span>
     </Verbatim>
   );
 }

@@ -9,15 +9,7 @@ import {
 } from "../session/testing/sample-session.ts";
 import { EntryRow } from "./entry-row.tsx";
 
-const key = new Uint8Array(32);
-const address = {
-  viewPublicKey: key,
-  spendPublicKey: key,
-  fogReportUrl: "",
-  fogReportId: "",
-  fogAuthoritySig: key,
-};
-const burnAddress = { ...address, fogReportId: "burn" };
+const address = SAMPLE_CODE;
 const sent = { kind: "sent", amount: 2_500_000_000_000n } as const;
 
 const entries = [
@@ -25,21 +17,14 @@ const entries = [
   sampleEntry(1, { ...sent, address }),
   sampleEntry(2, { ...sent, address, recipients: 3 }),
   sampleEntry(3, { ...sent, address, recipients: 3, person: sampleContacts[0] }),
-  sampleEntry(4, { ...sent, address: burnAddress }),
+  sampleEntry(4, { ...sent, address: BURN.address }),
   sampleEntry(5, sent),
+  sampleEntry(6, { ...sent, category: "giftCreated", giftNote: "Ann’s birthday" }),
 ];
-
-const session = () =>
-  sampleSession({
-    wallet: {
-      encodePrintable: async (printable) =>
-        "address" in printable && printable.address === burnAddress ? BURN.address : SAMPLE_CODE,
-    },
-  });
 
 export const stories = {
   "activity/recipients": () => (
-    <SessionProvider value={session()}>
+    <SessionProvider value={sampleSession()}>
       <Page title="Activity">
         <List>
           {entries.map((entry) => (

@@ -35,14 +35,7 @@ export function AddContact({ code: initialCode = "", entry: entryId }: AddContac
   const busy = useSignal(false);
 
   useEffect(() => {
-    if (entry?.address === undefined || initialCode !== "") return;
-    wallet.encodePrintable({ kind: "publicAddress", address: entry.address }).then(
-      (paid) => {
-        if (code.value === "") code.value = paid;
-      },
-      // The user can still paste the address.
-      () => {},
-    );
+    if (entry?.address !== undefined && code.value === "") code.value = entry.address;
   }, [entry?.id]);
   useEffect(() => {
     let isCurrent = true;

@@ -1,7 +1,7 @@
-import { amount, Initial, List, Row, Seal, ShortCode, Verbatim, When } from "@mobilecoin-ts/ui";
+import { Initial, List, Row, Seal, ShortCode, Verbatim, When } from "@mobilecoin-ts/ui";
 import { useMemo } from "preact/hooks";
 import { timeOf } from "../activity/entry-facts.ts";
-import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
+import { useMaskableAmount } from "../masking/hidden-amounts.ts";
 import { wordsOf } from "../recipients/payee.ts";
 import { type Contact, type HistoryEntry, tokenOf, useSession, useWholeHistory } from "../session/index.ts";
 import { lastEntries } from "./last-entries.ts";
@@ -51,10 +51,10 @@ export function ContactList({ contacts, current }: ContactListProps) {
 
 function LastPayment({ entry }: { readonly entry: HistoryEntry | undefined }) {
   const { network } = useSession();
-  const { areHidden } = useHiddenAmounts();
+  const amount = useMaskableAmount();
   if (entry === undefined) return <>{messages.noPayments}</>;
   const token = tokenOf(network, entry.tokenId);
-  const value = areHidden ? `•••• ${token.symbol}` : amount(entry.amount, token);
+  const value = amount(entry.amount, token);
   const time = timeOf(entry);
   return (
     <>

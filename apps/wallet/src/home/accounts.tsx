@@ -1,6 +1,6 @@
-import { amount, Icon, Initial, LinkButton, List, Notice, Row, Sheet } from "@mobilecoin-ts/ui";
+import { Icon, Initial, LinkButton, List, Notice, Row, Sheet } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
-import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
+import { useHiddenAmounts, useMaskableAmount } from "../masking/hidden-amounts.ts";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { listHeldTokens } from "./balances.tsx";
@@ -102,6 +102,7 @@ export function AccountSheet({ open, onClose }: AccountSheetProps) {
 /** Shows an account's balances, and whether they are out of date or need attention. */
 function AccountBalances({ id }: { readonly id: string }) {
   const { network, openAccounts } = useSession();
+  const amount = useMaskableAmount();
   const { areHidden } = useHiddenAmounts();
   const view = openAccounts.value.get(id)?.view.value;
   if (view?.blockIndex === undefined)

@@ -1,7 +1,8 @@
-import { amount, Button, Initial, Link, List, Row, toast, Verbatim } from "@mobilecoin-ts/ui";
+import { Button, Initial, Link, List, Row, toast, Verbatim } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
-import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
+import { useHiddenAmounts, useMaskableAmount } from "../masking/hidden-amounts.ts";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
+import { messages as maskingMessages } from "../masking/messages.ts";
 import { FiatValue } from "../prices/fiat-value.tsx";
 import { type AccountView, type Session, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { BalanceNote } from "./balance-note.tsx";
@@ -18,20 +19,14 @@ export interface BalancesProps {
 export function Balances({ view: { balances }, children }: BalancesProps) {
   const { network } = useSession();
   const { isLedgerDevice } = useAccount();
-  const { areHidden, show } = useHiddenAmounts();
+  const { areHidden } = useHiddenAmounts();
+  const amount = useMaskableAmount();
   const [main] = listHeldTokens(network, balances);
   const { total = 0n, spendable = 0n, unverified = 0n } = balances.get(main) ?? {};
   const token = tokenOf(network, main);
-  const large = <MaskableMoney value={total} token={token} size="balance" />;
   return (
     <div class="balances">
-      {areHidden ? (
-        <button type="button" class="balances-hidden" onClick={show} title={messages.show}>
-          {large}
-        </button>
-      ) : (
-        large
-      )}
+      <MaskableMoney value={total} token={token} size="balance" />
       {!areHidden && <FiatValue value={total} tokenId={main} />}
       {children}
       {unverified > 0n && !areHidden && !isLedgerDevice && (
@@ -53,6 +48,7 @@ export function Balances({ view: { balances }, children }: BalancesProps) {
 export function OtherBalances({ view: { balances } }: Pick<BalancesProps, "view">) {
   const { network } = useSession();
   const { areHidden } = useHiddenAmounts();
+  const amount = useMaskableAmount();
   const [, ...others] = listHeldTokens(network, balances);
   if (others.length === 0) return null;
   return (
@@ -103,7 +99,7 @@ export function HideButton() {
     <Button
       kind="quiet"
       icon={areHidden ? "hidden" : "eye"}
-      label={areHidden ? messages.show : messages.hide}
+      label={areHidden ? maskingMessages.show : messages.hide}
       onClick={() => (areHidden ? show() : void hideWithUndo())}
     />
   );

@@ -27,7 +27,6 @@ export const messages = defineMessages("home", {
   openSigning: "Open offline signing",
   otherTokens: "Other tokens",
   hide: "Hide balances",
-  show: "Show balances",
   hiddenToast: "Balances will be hidden each time you open the wallet",
   undo: "Undo",
 

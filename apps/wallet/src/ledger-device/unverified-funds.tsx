@@ -1,7 +1,7 @@
-import { amount, Button, list, Notice } from "@mobilecoin-ts/ui";
+import { Button, list, Notice } from "@mobilecoin-ts/ui";
 import { ledgerDevice } from "../device-access/this-browser.ts";
 import { useTask } from "../errors/use-task.ts";
-import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
+import { useHiddenAmounts, useMaskableAmount } from "../masking/hidden-amounts.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { DevicePrompt } from "./device-prompt.tsx";
 import { explainDeviceError } from "./explain-device-error.ts";
@@ -11,6 +11,7 @@ import { messages } from "./messages.ts";
 export function UnverifiedFunds() {
   const { network } = useSession();
   const { id, isLedgerDevice, view } = useAccount();
+  const amount = useMaskableAmount();
   const amounts = [...view.value.balances]
     .filter(([, { unverified }]) => unverified > 0n)
     .map(([tokenId, { unverified }]) => amount(unverified, tokenOf(network, tokenId)));

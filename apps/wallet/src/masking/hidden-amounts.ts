@@ -1,8 +1,12 @@
+import { amount } from "@mobilecoin-ts/ui/format";
 import { signal } from "@preact/signals";
 import { type Session, useSession } from "../session/index.ts";
 
 /** The session in which the user revealed hidden amounts. The next session hides them again. */
 const revealedIn = signal<Session | undefined>(undefined);
+
+/** The text that replaces a hidden figure. */
+export const MASK = "••••";
 
 export interface HiddenAmounts {
   readonly areHidden: boolean;
@@ -33,4 +37,9 @@ export function useHiddenAmounts(): HiddenAmounts {
     },
     stopHiding: () => session.settings.change({ hidesBalances: false }),
   };
+}
+
+/** Returns the function that formats an amount for a sentence or a label, masked with dots while amounts are hidden. */
+export function useMaskableAmount(): typeof amount {
+  return useHiddenAmounts().areHidden ? (_, { symbol }) => `${MASK}\u00a0${symbol}` : amount;
 }

@@ -1,6 +1,8 @@
 import { Button, Empty, Facts, go, LinkButton, Money, Page, toast, Waiting } from "@mobilecoin-ts/ui";
+import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { messages } from "../payments/messages.ts";
 import { IntentStatus, PaymentStatus } from "../payments/payment-status.tsx";
+import { useCancellation } from "../payments/use-cancellation.ts";
 import { usePayee } from "../payments/use-payee.ts";
 import { usePayment } from "../payments/use-payment.ts";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
@@ -46,7 +48,7 @@ function StoppedPayment({ intent }: { readonly intent: SpendIntent }) {
     <>
       {amount !== undefined && tokenId !== undefined && (
         <div class="status-page">
-          <Money value={amount} token={tokenOf(network, tokenId)} size="balance" />
+          <MaskableMoney value={amount} token={tokenOf(network, tokenId)} size="balance" />
           {payee !== undefined && <PayeeHead payee={payee} />}
         </div>
       )}
@@ -75,18 +77,26 @@ function PaymentDetails({
     go(path, { replace: true });
   };
   const { amount, received } = amountsOf(payment);
-  const money = (value: bigint, tokenId: bigint) => <Money value={value} token={tokenOf(network, tokenId)} />;
+  const cancellation = useCancellation(payment);
+  // In these states, the page is the review from which the user sends the payment.
+  const Amount = status.state === "prepared" || status.state === "refused" ? Money : MaskableMoney;
+  const money = (value: bigint, tokenId: bigint) => (
+    <Amount value={value} token={tokenOf(network, tokenId)} />
+  );
   return (
     <Page title={payee?.isBurn ? messages.burn : messages.purposes[purpose]}>
       <div class="status-page">
-        {amount !== undefined && <Money value={amount} token={token} size="balance" />}
+        {amount !== undefined && <Amount value={amount} token={token} size="balance" />}
         {payee !== undefined && <PayeeHead payee={payee} />}
         <Facts
           facts={[
             received && { name: messages.youReceive, value: money(received.value, received.tokenId) },
-            fee === undefined || status.state === "void"
+            fee === undefined || status.state === "void" || payment.isCancelled
               ? undefined
               : { name: messages.fee, value: money(fee, (received ?? payment).tokenId) },
+            cancellation?.fee === undefined
+              ? undefined
+              : { name: messages.cancellationFee, value: money(cancellation.fee, cancellation.tokenId) },
             note === undefined ? undefined : { name: messages.note, value: note },
           ]}
         />

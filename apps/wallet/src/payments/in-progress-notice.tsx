@@ -1,5 +1,6 @@
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
-import { amount, LinkButton, Notice } from "@mobilecoin-ts/ui";
+import { LinkButton, Notice } from "@mobilecoin-ts/ui";
+import { useMaskableAmount } from "../masking/hidden-amounts.ts";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import type { SpendIntent } from "../session/payments/spend-intents.ts";
@@ -19,6 +20,7 @@ export interface InProgressNoticeProps {
 /** Warns about the open and just confirmed payments to a recipient, so that the user does not pay twice. */
 export function InProgressNotice({ addressHash, order }: InProgressNoticeProps) {
   const { network } = useSession();
+  const amount = useMaskableAmount();
   const view = useAccount().view.value;
   const earlier = new Set([
     ...useUnjournaled().filter(({ id, isRunning }) => isRunning && id !== order?.id),
@@ -44,6 +46,7 @@ function EarlierPayment({
   addressHash,
 }: InProgressNoticeProps & { readonly payment: PagePayment | SpendIntent }) {
   const { network } = useSession();
+  const amount = useMaskableAmount();
   if (usePayee(payment)?.addressHash !== addressHash) return null;
   if (payment.amount === undefined || payment.tokenId === undefined) return null;
   const state = "status" in payment ? payment.status.state : undefined;

@@ -98,6 +98,7 @@ export const messages = defineMessages("payments", {
     "The wallet will stop sending this payment right away. This is free and works offline. If the payment already reached the network, it could still go through.",
   stopNextStep: "You can then finish canceling it for a network fee, or wait for it to expire.",
   finishCancel: "Finish canceling",
+  cancellationFee: "Cancellation fee",
   payCancelFee: "Pay fee and cancel",
   staysStopped: "If you close this, the payment stays stopped, and you can finish canceling later.",
   cancelDetails:

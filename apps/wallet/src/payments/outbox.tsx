@@ -1,4 +1,5 @@
-import { Money, Section, When } from "@mobilecoin-ts/ui";
+import { Section, When } from "@mobilecoin-ts/ui";
+import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { nameAddress } from "../recipients/name-address.ts";
 import { type AccountView, type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
 import { amountsOf } from "../session/payments/amounts.ts";
@@ -53,7 +54,7 @@ export function Outbox({ view }: { readonly view: AccountView }) {
 }
 
 function OutboxItem({ item }: { readonly item: Item }) {
-  const { network, settings } = useSession();
+  const { network } = useSession();
   const title = useTitle(item);
   const { tokenId, createdAt } = item;
   const { amount } = "status" in item ? amountsOf(item) : item;
@@ -68,8 +69,8 @@ function OutboxItem({ item }: { readonly item: Item }) {
             </span>
           )}
         </p>
-        {amount !== undefined && tokenId !== undefined && !settings.values.value.hidesBalances && (
-          <Money value={amount} token={tokenOf(network, tokenId)} />
+        {amount !== undefined && tokenId !== undefined && (
+          <MaskableMoney value={amount} token={tokenOf(network, tokenId)} />
         )}
       </div>
       {"status" in item ? <PaymentStatus payment={item} /> : <IntentStatus intent={item} />}

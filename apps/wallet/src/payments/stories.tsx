@@ -1,3 +1,4 @@
+import { cancellationIdOf } from "@mobilecoin-ts/sdk/internal";
 import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import { Page } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
@@ -26,6 +27,10 @@ const address = {
 const wallet: SampleSessionOptions["wallet"] = {
   // The sample account has `SAMPLE_CODE` as its own address.
   encodePrintable: async () => SAMPLE_CODE.slice(1),
+  payment: async (id) =>
+    id === cancellationIdOf("payment-1")
+      ? samplePayment({ ...confirmed, id, cancels: "payment-1" })
+      : undefined,
   readCode: async () => ({ kind: "publicAddress", address, addressHash: new Uint8Array(16).fill(0x1a) }),
 };
 

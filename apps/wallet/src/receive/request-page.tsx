@@ -1,7 +1,9 @@
-import { amount, Button, CopyButton, Money, Notice, Page, Section, ShareButton } from "@mobilecoin-ts/ui";
+import { Button, CopyButton, Notice, Page, Section, ShareButton } from "@mobilecoin-ts/ui";
 import { EntryDays } from "../activity/entry-days.tsx";
 import { entryPage } from "../activity/entry-pages.ts";
 import { OlderHistory } from "../activity/older-history.tsx";
+import { useMaskableAmount } from "../masking/hidden-amounts.ts";
+import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { CodeCard } from "../sharing/code-card.tsx";
 import { ForOtherWallets } from "../sharing/for-other-wallets.tsx";
@@ -31,7 +33,7 @@ export function RequestPage({ request, onDelete }: RequestPageProps) {
       {request.amount === undefined ? (
         <p class="quiet">{messages.anyAmount}</p>
       ) : (
-        <Money value={request.amount} token={token} size="balance" />
+        <MaskableMoney value={request.amount} token={token} size="balance" />
       )}
       {historyState === "complete" && state !== "open" && (
         <ReceivedNotice request={request} status={status} />
@@ -83,6 +85,7 @@ interface ReceivedNoticeProps {
 /** Reports the amount received. Any payment settles a request without an amount, so the amount is the headline. */
 function ReceivedNotice({ request, status: { state, received } }: ReceivedNoticeProps) {
   const token = tokenOf(useSession().network, request.tokenId);
+  const amount = useMaskableAmount();
   const total = amount(received, token);
   if (request.amount === undefined) return <Notice tone="good" title={messages.receivedTotal(total)} />;
   return state === "paid" ? (

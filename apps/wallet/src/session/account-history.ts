@@ -1,4 +1,5 @@
 import { GIFT_CODE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { PageSnapshot, PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { batch, computed, type ReadonlySignal, signal } from "@preact/signals";
@@ -39,6 +40,8 @@ export class AccountHistory {
   readonly #shown = signal<HistoryWindow | undefined>(undefined);
   readonly #review = signal(NO_REVIEW);
   readonly #hasFailed = signal(false);
+  /** The codes of the payees in the entries that have been read, by address hash in hex. */
+  readonly #codes = new Map<string, string>();
   /** The entries that have been read. This is ahead of `#shown` while `loadAll` runs. */
   #window: HistoryWindow | undefined;
   /** The inputs on which old entries depend. If they change, `#window` is discarded. */
@@ -57,7 +60,12 @@ export class AccountHistory {
     const { name, contacts, accounts, notes } = this.#options;
     const labels = { name, contacts: contacts.value, accounts: accounts.value, notes: notes.all.value };
     const { swaps, offers } = this.#record.value.value;
-    return describeHistory(this.#shown.value?.entries ?? [], { ...labels, swaps, offers });
+    return describeHistory(this.#shown.value?.entries ?? [], {
+      ...labels,
+      swaps,
+      offers,
+      codes: this.#codes,
+    });
   });
 
   readonly view: ReadonlySignal<HistoryView> = computed(() => {
@@ -103,6 +111,7 @@ export class AccountHistory {
           { from, blockCount: snapshot.blockCount },
           previous,
         );
+        await this.#encodePayees(this.#window);
         review = await this.#alerts.review(
           this.#window.entries.filter(({ blockIndex }) => blockIndex >= from),
         );
@@ -132,6 +141,7 @@ export class AccountHistory {
         { wallet, contacts: await addresses() },
         { from: blockCount, blockCount },
       );
+      await this.#encodePayees(newest);
       batch(() => {
         this.#snapshot.value = snapshot;
         this.#balances.value = balances;
@@ -154,8 +164,10 @@ export class AccountHistory {
       if (this.#window === undefined) throw new Error("the account's newest history has not been read");
       if (this.#window.from > 0n)
         this.#window = await extendWindow({ wallet, contacts: await addresses() }, this.#window);
-      if (this.#window.from === 0n) batch(() => this.#publish());
-      return this.#window.from === 0n;
+      if (this.#window.from > 0n) return false;
+      await this.#encodePayees(this.#window);
+      batch(() => this.#publish());
+      return true;
     };
     try {
       for (let isDone = false; !isDone; ) isDone = await this.#updates.run(readPage);
@@ -211,6 +223,22 @@ export class AccountHistory {
           await notes.set(key, note);
       }
     }
+  }
+
+  /** Encodes the payees' addresses before their entries are displayed, so that rows, search and exports can name them. */
+  async #encodePayees({ entries }: HistoryWindow): Promise<void> {
+    const missing = new Map<string, PublicAddress>();
+    for (const { counterparties } of entries) {
+      const payee = counterparties.at(-1);
+      if (payee?.address === undefined) continue;
+      const hash = bytesToHex(payee.addressHash);
+      if (!this.#codes.has(hash)) missing.set(hash, payee.address);
+    }
+    await Promise.all(
+      Array.from(missing, async ([hash, address]) => {
+        this.#codes.set(hash, await this.#options.wallet.encodePrintable({ kind: "publicAddress", address }));
+      }),
+    );
   }
 
   async #saveSwaps(): Promise<void> {

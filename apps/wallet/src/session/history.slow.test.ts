@@ -2,7 +2,9 @@ import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { mainnet, openWallet } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { beforeEach, expect, test, vi } from "vitest";
+import { totalsOf } from "../activity/entry-totals.ts";
 import { readDeviceStatus } from "./device-status.ts";
+import { describeHistory } from "./history.ts";
 import { PaymentJournal } from "./payment-journal.ts";
 import { ledgerWithDecoys } from "./testing/decoys.ts";
 import { TestBrowser } from "./testing/test-browser.ts";
@@ -175,4 +177,50 @@ test("reports an unreadable history and a failed write, and recovers from both",
   writes.mockRestore();
   await refresh();
   expect(view.value.hasUnsavedRecords).toBe(false);
+});
+
+test("the totals add up to the balances, and are the same after a restore", async () => {
+  const { wallet, view, refresh, loadHistory } = await openTab();
+  ledger.fund(wallet.address, [20_000_000n], 1n);
+  await (await wallet.pay({ to: stranger, amount: MOB })).confirmed();
+  await (await wallet.pay({ to: wallet.address, amount: 3n * MOB })).confirmed();
+  const offer = await wallet.swaps.offer(
+    { value: 2n * MOB, tokenId: 0n },
+    { value: 1_000_000n, tokenId: 1n },
+  );
+  await (await wallet.swaps.accept(offer.bytes)).confirmed();
+  const canceled = await wallet.gifts.create(4n * MOB, { note: "Canceled" });
+  await (await wallet.gifts.cancel(canceled.code)).confirmed();
+  const claimed = await wallet.gifts.create(5n * MOB, { note: "Claimed" });
+  await (await wallet.gifts.claim(claimed.code)).confirmed();
+  await refresh();
+  await loadHistory();
+  const { history, balances } = view.value;
+  const totals = totalsOf(history);
+  expect(totals.map(({ received, sent, fees }) => received - sent - fees)).toEqual(
+    [0n, 1n].map((tokenId) => balances.get(tokenId)?.total),
+  );
+  expect(history.findLast(({ category }) => category === "sent")?.address).toBe(
+    await wallet.encodePrintable({ kind: "publicAddress", address: stranger }),
+  );
+
+  await using restored = await openWallet({ account: browser.words, network: ledger });
+  await restored.sync();
+  const labels = {
+    name: "",
+    contacts: [],
+    accounts: [],
+    notes: new Map(),
+    codes: new Map(),
+    swaps: [],
+    offers: [],
+  };
+  const described = describeHistory((await restored.history()).entries, labels);
+  expect(totalsOf(described)).toEqual(totals);
+  expect(described.flatMap(({ category, giftNote }) => (giftNote ? `${category} ${giftNote}` : []))).toEqual([
+    "giftClaimed Claimed",
+    "giftCreated Claimed",
+    "giftCanceled Canceled",
+    "giftCreated Canceled",
+  ]);
 });

@@ -1,6 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { HistoryKind, HistoryEntry as LedgerEntry } from "@mobilecoin-ts/sdk";
 import { isCancellationEntry } from "@mobilecoin-ts/sdk/internal";
+import { sanitizeText } from "../codes/untrusted-text.ts";
 import { joinTakenOffers, listFormerNoteKeys } from "../migrations/history.ts";
 import type { AccountRecord } from "../vault/records/account-record.ts";
 import type { Contact } from "../vault/records/contact-records.ts";
@@ -16,6 +17,8 @@ export interface HistoryLabels extends Pick<AccountRecord, "swaps" | "offers"> {
   readonly contacts: readonly Contact[];
   readonly accounts: readonly Pick<Contact, "id" | "name">[];
   readonly notes: ReadonlyMap<string, string>;
+  /** The codes of the addresses that this device paid, by address hash in hex. */
+  readonly codes: ReadonlyMap<string, string>;
 }
 
 const CATEGORIES: Readonly<Record<HistoryKind, EntryCategory>> = {
@@ -39,7 +42,7 @@ export function describeHistory(
 ): readonly HistoryEntry[] {
   const contactByHash = new Map(labels.contacts.map((contact) => [contact.addressHash, contact]));
   const describe = (entry: LedgerEntry, positions: readonly string[]): HistoryEntry => {
-    const { id, blockIndex, time, origin, paymentId, paymentRequestId, proceeds, payeeCount = 1 } = entry;
+    const { id, blockIndex, time, origin, paymentId, paymentRequestId, giftNote, payeeCount = 1 } = entry;
     const { change, fee } = measureEffect(entry);
     const isIncoming = entry.isIncomplete
       ? change > 0n
@@ -60,13 +63,14 @@ export function describeHistory(
       counterparty,
       person,
       change,
-      proceeds,
+      proceeds: entry.balanceChanges.find(({ tokenId }) => tokenId !== entry.amount.tokenId),
       tokenId: entry.amount.tokenId,
       amount: entry.amount.value,
       category,
       isPending: origin === "unsettled",
       isTransfer: own !== undefined && payeeCount === 1,
-      address: counterparty?.address,
+      address: (counterparty?.address && hash && labels.codes.get(hash)) ?? person?.code,
+      giftNote: giftNote && sanitizeText(giftNote),
       name: own?.name ?? person?.name ?? (hash && labels.notes.get(noteOfAddress(hash))),
       ...findNote(entry, positions, labels),
       ...(paymentRequestId === undefined ? {} : { paymentRequestId }),
@@ -88,15 +92,21 @@ export function measureEffect(entry: LedgerEntry): { readonly change: bigint; re
   const { kind, amount, balanceChanges, isIncomplete } = entry;
   const net = balanceChanges.find(({ tokenId }) => tokenId === amount.tokenId)?.value ?? 0n;
   // The fee of a swap or a claim is already deducted from the amount received.
-  if (isIncomplete || kind === "swap" || kind === "giftReceived") return { change: net, fee: 0n };
+  if (isIncomplete || kind === "swap") return { change: net, fee: 0n };
   const fee = entry.fee?.value ?? 0n;
   // A gift leaves the SDK's balance when it is claimed, but the displayed balance when it is created.
-  const gifts: Partial<Record<HistoryKind, bigint>> = {
-    giftFunded: -amount.value,
-    giftClaimed: amount.value,
-    giftCancelled: amount.value + fee,
-  };
-  return { change: net + fee + (gifts[kind] ?? 0n), fee };
+  switch (kind) {
+    case "giftFunded":
+      return { change: -amount.value, fee };
+    case "giftReceived":
+      return { change: amount.value, fee: 0n };
+    case "giftCancelled":
+      return { change: amount.value + fee, fee };
+    case "giftClaimed":
+      return { change: net + amount.value, fee };
+    default:
+      return { change: net + fee, fee };
+  }
 }
 
 function categorize(entry: LedgerEntry): EntryCategory {

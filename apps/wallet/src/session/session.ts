@@ -1,4 +1,3 @@
-import type { PublicAddress } from "@mobilecoin-ts/account";
 import type {
   Balance,
   Counterparty,
@@ -176,14 +175,14 @@ export type HistoryEntry = {
   readonly id: string;
   /** The entry's ids in exports. See `listPositions`. */
   readonly positions: readonly string[];
-  /** The amount that a swap returned, after the fee. */
+  /** The signed effect on the balance of a second token, such as the amount that a swap returned after the fee. */
   readonly proceeds: { readonly value: bigint; readonly tokenId: bigint } | undefined;
   /** Whether the wallet has yet to verify that the payees received this payment. */
   readonly isPending: boolean;
   /** Whether the counterparty is one of the user's accounts. `name` is then that account's name. */
   readonly isTransfer: boolean;
-  /** The recipient's address, if this device sent the payment. */
-  readonly address: PublicAddress | undefined;
+  /** The counterparty's address as a code, if this device paid it or it is a contact's. A memo has only its hash. */
+  readonly address: string | undefined;
   readonly category: EntryCategory;
   /** The signed effect on the displayed balance, excluding the fee. A gift leaves the balance when it is created. */
   readonly change: bigint;
@@ -197,6 +196,8 @@ export type HistoryEntry = {
   readonly otherNoteKeys: readonly string[];
   /** The user's note, stored on this device and in its backups. */
   readonly note: string | undefined;
+  /** The note of the user's own gift, which is stored in the ledger. */
+  readonly giftNote?: string | undefined;
   /** The wallet's id for the payment, if this device sent it. */
   readonly paymentId: string | undefined;
 } & (

@@ -110,6 +110,13 @@ export const stories = {
   "settings/lock": story(<LockPage />, { settings: { passwordThreshold: 100n * 10n ** 12n } }),
   "settings/appearance": story(<AppearancePage />),
   "settings/devices": story(<DevicesPage />, { view: { madeElsewhere: elsewhere } }),
+  "settings/devices-gift": story(<DevicesPage />, {
+    view: {
+      madeElsewhere: [
+        sampleEntry(0, { kind: "sent", category: "giftCanceled", amount: 1n, change: 4n * 10n ** 12n }),
+      ],
+    },
+  }),
   "settings/devices-none": story(<DevicesPage />),
   "settings/signing": story(<SigningPage />),
   "settings/signing-old-gift": () => (

@@ -1,9 +1,21 @@
-import { amount, Code, date, exactTime, type Fact, Facts, Link, number, Seal, time } from "@mobilecoin-ts/ui";
+import {
+  Code,
+  date,
+  exactTime,
+  type Fact,
+  Facts,
+  Link,
+  number,
+  Seal,
+  time,
+  Verbatim,
+} from "@mobilecoin-ts/ui";
 import { addressHashOf, timeOf } from "../../activity/entry-facts.ts";
 import { addOtherRecipients } from "../../activity/entry-title.ts";
 import { feeOf } from "../../activity/entry-totals.ts";
 import { messages as activityMessages } from "../../activity/messages.ts";
-import { useAddress } from "../../activity/use-address.ts";
+import { useMaskableAmount } from "../../masking/hidden-amounts.ts";
+import { messages as giftMessages } from "../../pay/gifts/messages.ts";
 import { messages as receiveMessages } from "../../receive/messages.ts";
 import { requestStateOf } from "../../receive/requests.ts";
 import { useRequests } from "../../receive/use-requests.ts";
@@ -15,8 +27,8 @@ import { messages } from "./messages.ts";
 export function EntrySummary({ entry }: { readonly entry: HistoryEntry }) {
   const token = tokenOf(useSession().network, entry.tokenId);
   const request = useRequestFact(entry);
-  const address = useAddress(entry);
-  const { category, change } = entry;
+  const amount = useMaskableAmount();
+  const { category, change, address, giftNote } = entry;
   const timestamp = timeOf(entry);
   const fee = feeOf(entry);
   return (
@@ -41,6 +53,7 @@ export function EntrySummary({ entry }: { readonly entry: HistoryEntry }) {
         fee > 0n && change !== 0n
           ? { name: messages.total, value: amount(change - fee, token, "always") }
           : undefined,
+        giftNote ? { name: giftMessages.gift, value: <Verbatim>{giftNote}</Verbatim> } : undefined,
         request,
         { name: messages.block, value: <Block index={entry.blockIndex} /> },
       ]}

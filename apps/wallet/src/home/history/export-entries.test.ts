@@ -1,18 +1,21 @@
 import type { NumberFormat } from "@mobilecoin-ts/documents/internal";
+import { mainnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
+import { describeEntry } from "../../activity/entry-title.ts";
 import { messages as activityMessages } from "../../activity/messages.ts";
 import type { HistoryEntry } from "../../session/session.ts";
-import { sampleContacts, sampleEntry } from "../../session/testing/sample-session.ts";
+import { SAMPLE_CODE, sampleContacts, sampleEntry } from "../../session/testing/sample-session.ts";
 import { giftHistory } from "../testing/gift-history.ts";
 import { entriesToCsv, entriesToJson } from "./export-entries.ts";
 import { messages } from "./messages.ts";
 
 const MOB = 10n ** 12n;
 const tokenOf = () => ({ symbol: "MOB", decimals: 12 });
+const describe = (entry: HistoryEntry) => describeEntry(entry, mainnet);
 const labels = { columns: messages.columns, categories: activityMessages.categories };
 
 function linesOf(entries: readonly HistoryEntry[], numbers: NumberFormat = "point"): readonly string[] {
-  const csv = entriesToCsv(entries, { tokenOf, numbers, labels });
+  const csv = entriesToCsv(entries, { tokenOf, describe, numbers, labels });
   expect(csv.split("\r\n")[0]?.replaceAll(";", ",")).toBe(
     "\uFEFFDate (UTC),Time (UTC),What,Who,Note,Amount,Fee,Token,Exact amount,Block",
   );
@@ -72,7 +75,7 @@ test("exports a name that looks like a formula as text", () => {
 });
 
 test("exports JSON amounts at full precision", () => {
-  expect(JSON.parse(entriesToJson([paid], tokenOf))).toEqual([
+  expect(JSON.parse(entriesToJson([paid], { tokenOf, describe }))).toEqual([
     {
       ...{
         id: "sample.0",
@@ -98,10 +101,27 @@ test("exports each gift once, so that both formats add up to the displayed balan
     ["Gift created", "-5", "-0.0004", "5 MOB"],
     ["Received", "100", "0", "100 MOB"],
   ]);
-  const records: readonly Record<string, string>[] = JSON.parse(entriesToJson(giftHistory, tokenOf));
+  const records: readonly Record<string, string>[] = JSON.parse(
+    entriesToJson(giftHistory, { tokenOf, describe }),
+  );
   expect(records.map(({ what }) => what)).toEqual(["merged", "giftBack", "gift", "paid", "gift", "received"]);
   expect(records.reduce((sum, { amount, fee }) => sum + Number(amount) - Number(fee), 0)).toBeCloseTo(
     94.9984,
     9,
   );
+});
+
+test("exports the payees and the gift notes that the rows show", () => {
+  const entries = [
+    sampleEntry(0, { kind: "sent", amount: MOB, address: SAMPLE_CODE }),
+    sampleEntry(1, { kind: "sent", amount: MOB, category: "giftCreated", giftNote: "For Ann" }),
+  ];
+  expect(linesOf(entries)).toEqual([
+    expect.stringContaining("2eBv…w9Ea,,-1,"),
+    expect.stringContaining(",Gift created,,For Ann,"),
+  ]);
+  expect(JSON.parse(entriesToJson(entries, { tokenOf, describe }))).toMatchObject([
+    { name: "2eBv…w9Ea" },
+    { note: "For Ann" },
+  ]);
 });

@@ -9,6 +9,7 @@ import {
 import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
 import type { Token } from "@mobilecoin-ts/ui/format";
 import { addressHashOf, splitByToken, timeOf } from "../../activity/entry-facts.ts";
+import type { EntryText } from "../../activity/entry-title.ts";
 import { feeOf } from "../../activity/entry-totals.ts";
 import type { HistoryEntry } from "../../session/session.ts";
 
@@ -18,8 +19,12 @@ interface CsvLabels {
   readonly categories: Readonly<Record<HistoryEntry["category"], string>>;
 }
 
-export interface CsvOptions {
+export interface ExportOptions {
   readonly tokenOf: (id: bigint) => Token;
+  readonly describe: (entry: HistoryEntry) => EntryText;
+}
+
+export interface CsvOptions extends ExportOptions {
   readonly numbers: NumberFormat;
   readonly labels: CsvLabels;
 }
@@ -46,16 +51,17 @@ const JSON_TYPES: Readonly<Record<Exclude<HistoryEntry["category"], "incomplete"
  * text.
  */
 export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptions): string {
-  const { tokenOf, numbers, labels } = options;
+  const { tokenOf, describe, numbers, labels } = options;
   const number = (value: bigint, token: Token) => formatCsvAmount(value, token, numbers);
   const rows = entries.flatMap(splitByToken).map((entry) => {
     const token = tokenOf(entry.tokenId);
     const { change } = entry;
+    const { name, note } = describe(entry);
     return [
       ...formatTimeCells(timeOf(entry)),
       labels.categories[entry.category],
-      textCell(entry.name ?? ""),
-      textCell(entry.note ?? ""),
+      textCell(name ?? ""),
+      textCell(note ?? ""),
       number(change, token),
       number(-feeOf(entry), token),
       textCell(token.symbol),
@@ -68,10 +74,14 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
 }
 
 /** Formats the history as JSON, with amounts as exact decimal strings. */
-export function entriesToJson(entries: readonly HistoryEntry[], tokenOf: (id: bigint) => Token): string {
+export function entriesToJson(
+  entries: readonly HistoryEntry[],
+  { tokenOf, describe }: ExportOptions,
+): string {
   const records = entries.flatMap(splitByToken).map((entry) => {
     const token = tokenOf(entry.tokenId);
     const moment = timeOf(entry);
+    const { name, note } = describe(entry);
     return {
       id: entry.positions[0],
       time: moment === undefined ? null : new Date(moment).toISOString(),
@@ -82,9 +92,9 @@ export function entriesToJson(entries: readonly HistoryEntry[], tokenOf: (id: bi
       token: token.symbol,
       tokenId: String(entry.tokenId),
       block: String(entry.blockIndex),
-      name: entry.name ?? null,
+      name: name ?? null,
       addressHash: addressHashOf(entry) ?? null,
-      note: entry.note ?? null,
+      note: note ?? null,
     };
   });
   return `${JSON.stringify(records, undefined, 2)}\n`;

@@ -1,11 +1,12 @@
 import type { NumberFormat } from "@mobilecoin-ts/documents/internal";
 import { Button, Choice, Sheet } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { describeEntry } from "../../activity/entry-title.ts";
 import { messages as activityMessages } from "../../activity/messages.ts";
 import { saveFile } from "../../browser/save-file.ts";
 import { type HistoryEntry, tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { decimalSeparator } from "./decimal-separator.ts";
-import { entriesToCsv, entriesToJson } from "./export-entries.ts";
+import { type ExportOptions, entriesToCsv, entriesToJson } from "./export-entries.ts";
 import { messages } from "./messages.ts";
 
 export interface ExportSheetProps {
@@ -25,11 +26,14 @@ export function ExportSheet({ open, onClose, entries, total }: ExportSheetProps)
   const save = () => {
     const day = new Date().toISOString().slice(0, 10);
     const file = `${name.replace(/[^\p{L}\p{N}]+/gu, "-")}-${day}.${format.value}`;
-    const token = (id: bigint) => tokenOf(network, id);
-    if (format.value === "json") saveFile(file, entriesToJson(entries, token));
+    const options: ExportOptions = {
+      tokenOf: (id) => tokenOf(network, id),
+      describe: (entry) => describeEntry(entry, network),
+    };
+    if (format.value === "json") saveFile(file, entriesToJson(entries, options));
     else {
       const labels = { columns: messages.columns, categories: activityMessages.categories };
-      saveFile(file, entriesToCsv(entries, { tokenOf: token, numbers: numbers.value, labels }));
+      saveFile(file, entriesToCsv(entries, { ...options, numbers: numbers.value, labels }));
     }
     onClose();
   };

@@ -1,7 +1,10 @@
+import { mainnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
+import { describeEntry } from "../../activity/entry-title.ts";
 import { messages } from "../../activity/messages.ts";
+import { BURN } from "../../recipients/payee.ts";
 import type { HistoryEntry } from "../../session/session.ts";
-import { sampleContacts, sampleEntry } from "../../session/testing/sample-session.ts";
+import { SAMPLE_CODE, sampleContacts, sampleEntry } from "../../session/testing/sample-session.ts";
 import { giftHistory } from "../testing/gift-history.ts";
 import { type EntryFilter, EntryFinder, NO_FILTER } from "./find-entries.ts";
 
@@ -26,6 +29,7 @@ function results(
     decimalsOf: (token) => (token === 0n ? 12 : 6),
     decimalPoint,
     labels: messages.categories,
+    describe: (entry) => describeEntry(entry, mainnet),
   });
   return finder.find(history, { ...NO_FILTER, ...filter }).map(({ id }) => id);
 }
@@ -54,4 +58,22 @@ test("filters by direction, token and person", () => {
 test("finds gifts by label and listed amount, and treats a canceled gift as received", () => {
   expect(results({ text: "gift 5.000" }, ".", giftHistory)).toEqual(["sample.3", "sample.4"]);
   expect(results({ direction: "received" }, ".", giftHistory)).toEqual(["sample.1", "sample.5"]);
+});
+
+test.for([
+  ["sent to 2eBv…w9Ea", ["sample.0"]],
+  [SAMPLE_CODE, ["sample.0"]],
+  ["8R4W", []],
+  ["burned", ["sample.1"]],
+  ["birthday", ["sample.2", "sample.3"]],
+  ["thanks", ["sample.3"]],
+] as const)("finds the payees and the gift notes that the rows show: %s", ([text, ids]) => {
+  const sent = { kind: "sent", amount: MOB } as const;
+  const history = [
+    sampleEntry(0, { ...sent, address: SAMPLE_CODE }),
+    sampleEntry(1, { ...sent, address: BURN.address }),
+    sampleEntry(2, { ...sent, category: "giftCreated", giftNote: "Birthday" }),
+    sampleEntry(3, { ...sent, category: "giftClaimed", giftNote: "Birthday", note: "She said thanks" }),
+  ];
+  expect(results({ text }, ".", history)).toEqual(ids);
 });

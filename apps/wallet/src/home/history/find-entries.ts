@@ -1,13 +1,13 @@
 import { formatDecimal } from "@mobilecoin-ts/documents/internal";
 import { date } from "@mobilecoin-ts/ui/format";
 import { splitByToken, timeOf } from "../../activity/entry-facts.ts";
-import { labelEntry } from "../../activity/entry-title.ts";
+import type { EntryText } from "../../activity/entry-title.ts";
 import { listedAmount } from "../../activity/listed-amount.ts";
 import { toAsciiDigits } from "../../pay/amount/digits.ts";
 import type { HistoryEntry } from "../../session/session.ts";
 
 export interface EntryFilter {
-  /** The search terms. Each must match the entry's label, name, note, amount, block or date. */
+  /** The search terms. Each must match the entry's label, name, address, note, amount, block or date. */
   readonly text: string;
   readonly direction: "all" | "received" | "sent";
   readonly tokenId: bigint | undefined;
@@ -22,11 +22,15 @@ export const NO_FILTER: EntryFilter = {
   person: undefined,
 };
 
+/** The length of the shortest search term that can match a part of an address. */
+const MIN_ADDRESS_TERM = 8;
+
 export interface FindOptions {
   readonly decimalsOf: (tokenId: bigint) => number;
   /** The selected language's decimal separator: `,` or `.`. */
   readonly decimalPoint: string;
   readonly labels: Readonly<Record<HistoryEntry["category"], string>>;
+  readonly describe: (entry: HistoryEntry) => EntryText;
 }
 
 /**
@@ -63,7 +67,10 @@ export class EntryFinder {
       text = this.#textOf(entry);
       this.#texts.set(entry, text);
     }
-    return wanted.every((forms) => forms.some((form) => text.includes(form)));
+    // Any short term occurs in some address by chance, so only a long one is compared with it.
+    const isAddress = (form: string) =>
+      form.length >= MIN_ADDRESS_TERM && entry.address?.toLowerCase().includes(form);
+    return wanted.every((forms) => forms.some((form) => text.includes(form) || isAddress(form)));
   }
 
   /** Returns the forms of a search term: as typed and, for a localized number, as it appears in the searchable text. */
@@ -78,20 +85,14 @@ export class EntryFinder {
   }
 
   #textOf(entry: HistoryEntry): string {
-    const { category, isTransfer, name = "", note = "", blockIndex } = entry;
-    const { decimalsOf, labels } = this.#options;
+    const { category, giftNote, blockIndex } = entry;
+    const { decimalsOf, labels, describe } = this.#options;
+    const { title, name, note } = describe(entry);
     const amounts = splitByToken(entry).map((side) =>
       formatDecimal(listedAmount(side).value, { decimals: decimalsOf(side.tokenId) }, "keep"),
     );
     return normalize(
-      [
-        labels[category],
-        isTransfer ? labelEntry(entry) : name,
-        note,
-        ...amounts,
-        blockIndex,
-        this.#dayOf(entry),
-      ].join(" \n"),
+      [labels[category], title, name, note, giftNote, ...amounts, blockIndex, this.#dayOf(entry)].join(" \n"),
     );
   }
 

@@ -1,5 +1,6 @@
 import { computed, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
+import { describeEntry } from "../../activity/entry-title.ts";
 import { messages } from "../../activity/messages.ts";
 import { type HistoryEntry, tokenOf, useSession } from "../../session/index.ts";
 import { decimalSeparator } from "./decimal-separator.ts";
@@ -28,6 +29,7 @@ export function useHistoryState(person: string | undefined): HistoryState {
           decimalsOf: (id) => tokenOf(session.network, id).decimals,
           decimalPoint: decimalSeparator(),
           labels: messages.categories,
+          describe: (entry) => describeEntry(entry, session.network),
         }),
     );
     const results = computed(() => finder.value.find(all.value, filter.value));

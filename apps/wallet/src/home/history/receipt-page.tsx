@@ -1,6 +1,9 @@
 import type { ReceiptStatus } from "@mobilecoin-ts/sdk";
-import { amount, Button, Notice, number, Page, TextArea } from "@mobilecoin-ts/ui";
+import { Button, Notice, number, Page, TextArea } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { useCheckedText } from "../../errors/use-checked-text.ts";
+import { useHiddenAmounts, useMaskableAmount } from "../../masking/hidden-amounts.ts";
+import { messages as maskingMessages } from "../../masking/messages.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { messages } from "./messages.ts";
 import { receiptFromFile, receiptFromText, receiptToText } from "./receipt-text.ts";
@@ -10,22 +13,16 @@ type Outcome = ReceiptStatus | { readonly state: "failed" };
 /** Renders the page that verifies a receipt from someone who claims to have paid. */
 export function ReceiptPage({ initial }: { readonly initial?: Outcome }) {
   const { wallet } = useAccount();
-  const text = useSignal("");
-  const isInvalid = useSignal(false);
+  const { text, result, setText, check } = useCheckedText<Outcome | "unreadable">(initial);
   const busy = useSignal(false);
-  const outcome = useSignal<Outcome | undefined>(initial);
-  const check = async (event: Event) => {
+  const verify = async (event: Event) => {
     event.preventDefault();
-    const receipt = receiptFromText(text.value);
-    isInvalid.value = receipt === undefined;
-    outcome.value = undefined;
-    if (receipt === undefined) return;
     busy.value = true;
-    try {
-      outcome.value = await wallet.verifyReceipt(receipt);
-    } catch {
-      outcome.value = { state: "failed" };
-    }
+    await check(async (entered) => {
+      const receipt = receiptFromText(entered);
+      if (receipt === undefined) return "unreadable";
+      return wallet.verifyReceipt(receipt).catch(() => ({ state: "failed" }) as const);
+    });
     busy.value = false;
   };
   const drop = async (event: DragEvent) => {
@@ -33,40 +30,43 @@ export function ReceiptPage({ initial }: { readonly initial?: Outcome }) {
     if (file === undefined) return;
     event.preventDefault();
     const receipt = receiptFromFile(new Uint8Array(await file.arrayBuffer()));
-    isInvalid.value = receipt === undefined;
-    if (receipt !== undefined) text.value = receiptToText(receipt);
+    setText(receipt === undefined ? "" : receiptToText(receipt));
+    if (receipt === undefined) await check(async () => "unreadable");
   };
   return (
     <Page title={messages.verifyReceipt} back="/history">
-      <form class="stack" onSubmit={check} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+      <form class="stack" onSubmit={verify} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
         <p>{messages.verifyInstructions}</p>
         <TextArea
           label={messages.receipt}
-          value={text.value}
+          value={text}
           spellcheck={false}
           autocomplete="off"
-          error={isInvalid.value ? messages.invalidReceipt : undefined}
-          onInput={(value) => {
-            text.value = value;
-            isInvalid.value = false;
-          }}
+          error={result === "unreadable" ? messages.invalidReceipt : undefined}
+          onInput={setText}
         />
         <Button type="submit" kind="main" full busy={busy.value}>
           {messages.verify}
         </Button>
       </form>
-      {outcome.value !== undefined && <ReceiptNotice status={outcome.value} />}
+      {typeof result === "object" && <ReceiptNotice status={result} />}
     </Page>
   );
 }
 
 function ReceiptNotice({ status }: { readonly status: Outcome }) {
   const { network } = useSession();
+  const { areHidden, show } = useHiddenAmounts();
+  const amount = useMaskableAmount();
   const { statuses } = messages;
   switch (status.state) {
     case "received":
       return (
-        <Notice tone="good" title={statuses.received(amount(status.value, tokenOf(network, status.tokenId)))}>
+        <Notice
+          tone="good"
+          title={statuses.received(amount(status.value, tokenOf(network, status.tokenId)))}
+          action={areHidden ? <Button onClick={show}>{maskingMessages.show}</Button> : undefined}
+        >
           {statuses.receivedExplanation(number(status.blockIndex))}
         </Notice>
       );

@@ -46,6 +46,7 @@ export const stories = {
     view: { ...loadingView, syncStatus: { state: "offline", since: SAMPLE_NOW, error } },
   }),
   "history/received": story({ wallet }, <History id="sample.0" />),
+  "history/hidden": story({ wallet, settings: { hidesBalances: true } }, <History id="sample.1" />),
   "history/sent": story({ wallet }, <History id="sample.1" />),
   "history/unknown": story({ wallet }, <History id="sample.3" />),
   "history/unnamed": story({ view: { history: [unnamed, ...sampleHistory] } }, <History id="sample.0" />),

@@ -155,7 +155,6 @@ export const home: Pick<
     openSigning: "Zum Offline-Signieren",
     otherTokens: "Weitere Token",
     hide: "Guthaben verbergen",
-    show: "Guthaben anzeigen",
     hiddenToast: "Dein Guthaben ist jetzt bei jedem Öffnen der Wallet verborgen",
     undo: "Rückgängig",
 
@@ -342,6 +341,7 @@ export const home: Pick<
     ],
   },
   masking: {
+    show: "Guthaben anzeigen",
     hidden: "Verborgener Betrag",
   },
   notifications: {
@@ -482,8 +482,6 @@ export const home: Pick<
     detected: "Von einem anderen Gerät wurde Geld gesendet",
     detectedText:
       "Wenn du das nicht warst, hat jemand anderes deine Wiederherstellungsphrase. Erstelle sofort ein neues Konto und sende dein gesamtes Guthaben dorthin.",
-    sent: "Gesendet",
-    sentTo: (name) => `An ${name} gesendet`,
     wasMe: "Das war ich",
     wasNotMe: "Das war ich nicht",
     none: "Keine Zahlungen von anderen Geräten erkannt",

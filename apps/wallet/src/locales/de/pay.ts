@@ -536,6 +536,7 @@ export const pay: Pick<
     stopNextStep:
       "Danach kannst du die Stornierung gegen eine Netzwerkgebühr abschließen oder warten, bis die Zahlung abläuft.",
     finishCancel: "Stornierung abschließen",
+    cancellationFee: "Stornierungsgebühr",
     payCancelFee: "Gebühr zahlen und stornieren",
     staysStopped:
       "Wenn du dieses Fenster schließt, bleibt die Zahlung gestoppt. Du kannst die Stornierung später abschließen.",

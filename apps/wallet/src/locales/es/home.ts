@@ -149,7 +149,6 @@ export const home: Pick<
     openSigning: "Abrir Firma sin conexión",
     otherTokens: "Otros tokens",
     hide: "Ocultar saldos",
-    show: "Mostrar saldos",
     hiddenToast: "Los saldos estarán ocultos cada vez que abras la billetera",
     undo: "Deshacer",
 
@@ -330,6 +329,7 @@ export const home: Pick<
     ],
   },
   masking: {
+    show: "Mostrar saldos",
     hidden: "Importe oculto",
   },
   notifications: {
@@ -469,8 +469,6 @@ export const home: Pick<
     detected: "Se enviaron fondos desde otro dispositivo",
     detectedText:
       "Si no fuiste tú, otra persona tiene tu frase de recuperación. Crea una cuenta nueva ahora y envía a ella todos tus fondos.",
-    sent: "Enviado",
-    sentTo: (name) => `Enviado a ${name}`,
     wasMe: "Fui yo",
     wasNotMe: "No fui yo",
     none: "No se detectaron pagos desde otros dispositivos",

@@ -523,6 +523,7 @@ export const pay: Pick<
     stopNextStep:
       "Después puedes completar la cancelación pagando una comisión de red, o esperar a que el pago venza.",
     finishCancel: "Completar cancelación",
+    cancellationFee: "Comisión de cancelación",
     payCancelFee: "Pagar comisión y cancelar",
     staysStopped:
       "Si cierras esta ventana, el pago seguirá detenido y podrás completar la cancelación más tarde.",

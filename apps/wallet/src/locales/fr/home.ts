@@ -161,7 +161,6 @@ export const home: Pick<
     openSigning: "Ouvrir la signature hors ligne",
     otherTokens: "Autres jetons",
     hide: "Masquer les soldes",
-    show: "Afficher les soldes",
     hiddenToast: "Les soldes seront masqués à chaque ouverture du portefeuille",
     undo: "Annuler",
 
@@ -352,6 +351,7 @@ export const home: Pick<
   },
 
   masking: {
+    show: "Afficher les soldes",
     hidden: "Montant masqué",
   },
   notifications: {
@@ -494,8 +494,6 @@ export const home: Pick<
     detected: "Des fonds ont été envoyés depuis un autre appareil",
     detectedText:
       "Si ce n’était pas vous, quelqu’un d’autre détient votre phrase de récupération. Créez immédiatement un nouveau compte et transférez-y tous vos fonds.",
-    sent: "Envoyé",
-    sentTo: (name) => `Envoyé à ${name}`,
     wasMe: "C’était moi",
     wasNotMe: "Ce n’était pas moi",
     none: "Aucun paiement détecté depuis un autre appareil",

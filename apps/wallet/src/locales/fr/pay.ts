@@ -537,6 +537,7 @@ export const pay: Pick<
     stopNextStep:
       "Vous pourrez ensuite finaliser l’annulation en payant des frais de réseau, ou attendre que le paiement expire.",
     finishCancel: "Finaliser l’annulation",
+    cancellationFee: "Frais d’annulation",
     payCancelFee: "Payer les frais et annuler",
     staysStopped:
       "Si vous fermez cette fenêtre, le paiement reste arrêté et vous pourrez finaliser l’annulation plus tard.",

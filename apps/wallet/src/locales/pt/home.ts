@@ -147,7 +147,6 @@ export const home: Pick<
     openSigning: "Abrir assinatura offline",
     otherTokens: "Outros tokens",
     hide: "Ocultar saldos",
-    show: "Mostrar saldos",
     hiddenToast: "Os saldos ficarão ocultos sempre que você abrir a carteira",
     undo: "Desfazer",
     account: "Conta",
@@ -326,6 +325,7 @@ export const home: Pick<
     ],
   },
   masking: {
+    show: "Mostrar saldos",
     hidden: "Valor oculto",
   },
   notifications: {
@@ -462,8 +462,6 @@ export const home: Pick<
     detected: "Houve envio de dinheiro por outro dispositivo",
     detectedText:
       "Se não foi você, outra pessoa está com sua frase de recuperação. Crie uma nova conta agora e envie todo o seu dinheiro para ela.",
-    sent: "Enviado",
-    sentTo: (name) => `Enviado para ${name}`,
     wasMe: "Fui eu",
     wasNotMe: "Não fui eu",
     none: "Nenhum pagamento de outro dispositivo detectado",

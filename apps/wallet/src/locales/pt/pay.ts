@@ -506,6 +506,7 @@ export const pay: Pick<
     stopNextStep:
       "Depois, você pode concluir o cancelamento pagando uma taxa de rede, ou esperar o pagamento expirar.",
     finishCancel: "Concluir cancelamento",
+    cancellationFee: "Taxa de cancelamento",
     payCancelFee: "Pagar taxa e cancelar",
     staysStopped:
       "Se você fechar esta janela, o pagamento continua interrompido, e você pode concluir o cancelamento mais tarde.",

@@ -1,7 +1,8 @@
-import { Money, Notice, Page, redirect, Waiting } from "@mobilecoin-ts/ui";
+import { Notice, Page, redirect, Waiting } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { messages as transferMessages } from "../../errors/transfers/messages.ts";
+import { MaskableMoney } from "../../masking/maskable-money.tsx";
 import { PaymentStatus } from "../../payments/payment-status.tsx";
 import { usePayment } from "../../payments/use-payment.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
@@ -43,7 +44,7 @@ export function FundingPage({
         <Waiting shape="balance" />
       ) : (
         <>
-          <Money value={payment.amount} token={tokenOf(network, payment.tokenId)} size="balance" />
+          <MaskableMoney value={payment.amount} token={tokenOf(network, payment.tokenId)} size="balance" />
           <PaymentStatus payment={payment} />
         </>
       )}

@@ -3,7 +3,6 @@ import {
   type IconName,
   LinkButton,
   List,
-  Money,
   Notice,
   Page,
   Row,
@@ -13,6 +12,7 @@ import {
 } from "@mobilecoin-ts/ui";
 import type { FailureReason } from "../../errors/transfers/failure.ts";
 import { messages as transferMessages } from "../../errors/transfers/messages.ts";
+import { MaskableMoney } from "../../masking/maskable-money.tsx";
 import { type PagePayment, tokenOf, useSession } from "../../session/index.ts";
 import { isCanceling } from "../../session/payment-journal.ts";
 import type { GiftRecord } from "../../vault/records/gift-records.ts";
@@ -45,7 +45,9 @@ export interface GiftListPageProps {
 /** Lists the account's gifts and their status. */
 export function GiftListPage({ gifts, funding, interrupted, failure, onDismiss }: GiftListPageProps) {
   const { network } = useSession();
-  const money = (value: bigint, tokenId: bigint) => <Money value={value} token={tokenOf(network, tokenId)} />;
+  const money = (value: bigint, tokenId: bigint) => (
+    <MaskableMoney value={value} token={tokenOf(network, tokenId)} />
+  );
   const count = funding.length + (gifts?.length ?? 0);
   return (
     <Page title={messages.gifts} back="/pay">

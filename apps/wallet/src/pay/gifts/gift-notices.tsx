@@ -1,4 +1,5 @@
-import { amount as amountText, Button, LinkButton, Notice, toast } from "@mobilecoin-ts/ui";
+import { Button, LinkButton, Notice, toast } from "@mobilecoin-ts/ui";
+import { useMaskableAmount } from "../../masking/hidden-amounts.ts";
 import { messages as paymentMessages } from "../../payments/messages.ts";
 import { tokenOf, useSession } from "../../session/index.ts";
 import type { GiftRecord } from "../../vault/records/gift-records.ts";
@@ -6,6 +7,7 @@ import type { ListedGift } from "./gift-list.ts";
 import { messages } from "./messages.ts";
 
 function useDescription({ value, tokenId, note }: Pick<ListedGift, "value" | "tokenId" | "note">): string {
+  const amountText = useMaskableAmount();
   const amount = amountText(value, tokenOf(useSession().network, tokenId));
   return note === "" ? amount : messages.amountWithNote(amount, note);
 }

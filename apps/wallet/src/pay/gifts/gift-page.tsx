@@ -28,7 +28,7 @@ export function GiftPage({ gift, onDismissReminder }: GiftPageProps) {
   const { value, tokenId, note, state } = gift;
   return (
     <Page title={note || messages.gift} back="/gifts">
-      <GiftSummary value={value} token={tokenOf(network, tokenId)} status={messages.states[state]} />
+      <GiftSummary isOwn value={value} token={tokenOf(network, tokenId)} status={messages.states[state]} />
       {state === "claimable" ? (
         <UnclaimedGift {...{ gift, onDismissReminder }} />
       ) : (

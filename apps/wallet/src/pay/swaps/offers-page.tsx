@@ -1,12 +1,10 @@
 import type { SwapOffer } from "@mobilecoin-ts/sdk";
 import {
-  amount as amountText,
   CopyButton,
   Empty,
   Facts,
   Fold,
   LinkButton,
-  Money,
   Notice,
   number,
   Page,
@@ -18,6 +16,8 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { offerPath, offerText } from "../../codes/offer-text.ts";
 import { type FailureReason, failureReasonOf } from "../../errors/transfers/failure.ts";
 import { messages as transferMessages } from "../../errors/transfers/messages.ts";
+import { useMaskableAmount } from "../../masking/hidden-amounts.ts";
+import { MaskableMoney } from "../../masking/maskable-money.tsx";
 import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { appLink } from "../../sharing/links.ts";
@@ -97,6 +97,7 @@ function Offer({ offer, isExpanded }: { readonly offer: LinkedOffer; readonly is
   const { blockIndex } = view.value;
   const { bytes, terms, link } = offer;
   const { gives, wants, tombstoneBlock, partial } = terms;
+  const amountText = useMaskableAmount();
   const givesToken = tokenOf(network, gives.tokenId);
   const title = messages.terms(
     amountText(gives.value, givesToken),
@@ -116,7 +117,7 @@ function Offer({ offer, isExpanded }: { readonly offer: LinkedOffer; readonly is
           facts={[
             partial && {
               name: messages.minimum,
-              value: <Money value={partial.minFill} token={givesToken} />,
+              value: <MaskableMoney value={partial.minFill} token={givesToken} />,
             },
             blocksLeft > 0n
               ? {

@@ -17,6 +17,11 @@ import type {
   SettingValues,
 } from "../session.ts";
 
+declare global {
+  /** Whether new sample sessions hide balances, so that a test can render every story that way. */
+  var hidesSampleBalances: boolean | undefined;
+}
+
 const MOB = 10n ** 12n;
 const DAY_S = 24n * 60n * 60n;
 
@@ -60,7 +65,7 @@ export function sampleEntry(
     proceeds: undefined,
     isPending: false,
     isTransfer: false,
-    address: undefined,
+    address: entry.person?.code,
     paymentId: entry.kind === "sent" ? `payment-${n}` : undefined,
     ...(entry.kind === "sent" ? { fee: 400_000_000n, recipients: 1 } : {}),
     ...entry,
@@ -198,7 +203,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
   const settings = signal<SettingValues>({
     lockAfterMinutes: 10,
     passwordThreshold: undefined,
-    hidesBalances: false,
+    hidesBalances: globalThis.hidesSampleBalances ?? false,
     rates: undefined,
     ...options.settings,
   });

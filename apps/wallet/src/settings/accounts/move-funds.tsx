@@ -1,7 +1,8 @@
 import type { RestorableOutputs } from "@mobilecoin-ts/sdk";
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
-import { amount, Button, Notice, number, Section } from "@mobilecoin-ts/ui";
+import { Button, Notice, number, Section } from "@mobilecoin-ts/ui";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { useMaskableAmount } from "../../masking/hidden-amounts.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { paymentSpend } from "../../spend/payment-spend.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
@@ -73,6 +74,7 @@ export function MoveFunds({ scannedCount }: { readonly scannedCount: bigint }) {
 function MoveOffer({ plan, onReview }: { readonly plan: MovePlan; readonly onReview: (move: Move) => void }) {
   const { network } = useSession();
   const { wallet } = useAccount();
+  const amount = useMaskableAmount();
   const text = messages.move;
   const [move] = plan.moves;
   if (move === undefined) return <p role="status">{plan.leavesDust ? text.dust : text.done}</p>;

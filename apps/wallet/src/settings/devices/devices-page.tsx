@@ -1,19 +1,10 @@
-import {
-  Button,
-  day,
-  LinkButton,
-  List,
-  list,
-  Money,
-  Notice,
-  Page,
-  Row,
-  Section,
-  toast,
-} from "@mobilecoin-ts/ui";
+import { Button, day, LinkButton, List, list, Notice, Page, Row, Section, toast } from "@mobilecoin-ts/ui";
+import { describeEntry } from "../../activity/entry-title.ts";
 import { listedAmount } from "../../activity/listed-amount.ts";
+import { messages as activityMessages } from "../../activity/messages.ts";
+import { MaskableMoney } from "../../masking/maskable-money.tsx";
 import { readDeviceStatus } from "../../session/device-status.ts";
-import { tokenOf, useSession } from "../../session/index.ts";
+import { type HistoryEntry, type Session, tokenOf, useSession } from "../../session/index.ts";
 import { messages as syncMessages } from "../../sync/messages.ts";
 import { messages } from "./messages.ts";
 
@@ -36,9 +27,9 @@ export function DevicesPage() {
             {entries.map((entry) => (
               <Row
                 key={entry.id}
-                title={entry.person === undefined ? messages.sent : messages.sentTo(entry.person.name)}
+                title={titleOf(entry, network)}
                 detail={entry.time !== undefined && day(Number(entry.time) * 1000)}
-                trailing={<Money {...listedAmount(entry)} token={tokenOf(network, entry.tokenId)} />}
+                trailing={<MaskableMoney {...listedAmount(entry)} token={tokenOf(network, entry.tokenId)} />}
               />
             ))}
           </List>
@@ -70,4 +61,11 @@ export function DevicesPage() {
       </Section>
     </Page>
   );
+}
+
+/** Returns an entry's headline in Activity. A name alone would not show that the funds went to that person. */
+function titleOf(entry: HistoryEntry, network: Session["network"]): string {
+  const { title } = describeEntry(entry, network);
+  const isName = entry.category === "sent" && entry.name !== undefined && !entry.isTransfer;
+  return isName ? activityMessages.sentTo(title) : title;
 }

@@ -7,8 +7,6 @@ export const messages = defineMessages("settings/devices", {
   detected: "Funds were sent from another device",
   detectedText:
     "If this wasn’t you, someone else has your recovery phrase. Create a new account now and send all your funds to it.",
-  sent: "Sent",
-  sentTo: (name: string) => `Sent to ${name}`,
   wasMe: "It was me",
   wasNotMe: "It wasn’t me",
   none: "No payments from other devices detected",

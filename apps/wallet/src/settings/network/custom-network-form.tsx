@@ -2,6 +2,7 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { SdkError } from "@mobilecoin-ts/sdk/worker";
 import { Button, Fold, TextArea } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { useCheckedText } from "../../errors/use-checked-text.ts";
 import { useSession } from "../../session/index.ts";
 import { FileField } from "../file-field.tsx";
 import type { ImportedNetwork } from "./custom-network.ts";
@@ -24,20 +25,20 @@ export function CustomNetwork({ onChoose }: CustomNetworkProps) {
 }
 
 function NetworkFile({ onChoose }: CustomNetworkProps) {
-  const [text, setText] = useState("");
-  const [imported, setImported] = useState<ImportedNetwork>();
-  const [error, setError] = useState<string>();
+  const { text, result, setText, check } = useCheckedText<ImportedNetwork | string>();
+  const imported = typeof result === "string" ? undefined : result;
+  const error = typeof result === "string" ? result : undefined;
   const read = async (next: string) => {
     setText(next);
-    setImported(undefined);
-    setError(undefined);
     if (next.trim() === "") return;
-    try {
-      const { readImportedNetwork } = await import("./custom-network.ts");
-      setImported(readImportedNetwork(next, new Date().toISOString().slice(0, 10)));
-    } catch (cause) {
-      setError(reasonOf(cause, messages.invalidFile));
-    }
+    await check(async () => {
+      try {
+        const { readImportedNetwork } = await import("./custom-network.ts");
+        return readImportedNetwork(next, new Date().toISOString().slice(0, 10));
+      } catch (cause) {
+        return reasonOf(cause, messages.invalidFile);
+      }
+    });
   };
   return (
     <div class="stack">

@@ -53,6 +53,8 @@ export function CustomSource({ source, load = fetchPrices, allow = allowConnecti
     if (source?.url !== address) await settings.change({ rates: { url: address, path: [], currency: "" } });
     await loadFrom(address);
   };
+  // The response belongs to the saved source, so it is not shown for another URL.
+  const shown = url.trim() === source?.url ? request : undefined;
   const host = source && new URL(source.url).host;
   return (
     <div class="stack">
@@ -83,12 +85,12 @@ export function CustomSource({ source, load = fetchPrices, allow = allowConnecti
           </Button>
         </div>
       </form>
-      {request?.state === "needsReload" && host !== undefined && (
+      {shown?.state === "needsReload" && host !== undefined && (
         <RestartPrompt title={messages.reload(host)}>{messages.reloadAdvice}</RestartPrompt>
       )}
-      {request?.state === "failed" && source !== undefined && <Failure error={request.error} />}
-      {request?.state === "loaded" && source !== undefined && (
-        <PriceChoice key={source.url} source={source} response={request.response} />
+      {shown?.state === "failed" && <Failure error={shown.error} />}
+      {shown?.state === "loaded" && source !== undefined && (
+        <PriceChoice key={source.url} source={source} response={shown.response} />
       )}
     </div>
   );

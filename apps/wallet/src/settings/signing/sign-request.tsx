@@ -11,9 +11,10 @@ import {
   number,
   Section,
 } from "@mobilecoin-ts/ui";
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { saveFile } from "../../browser/save-file.ts";
 import { ConfirmPassword } from "../../credentials/confirm-password.tsx";
+import { useCheckedText } from "../../errors/use-checked-text.ts";
 import { useTask } from "../../errors/use-task.ts";
 import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
@@ -25,38 +26,11 @@ import { outflowsOf } from "./outflows.ts";
 /** Shows a request file from a view-only wallet and creates the response. */
 export function SignRequest() {
   const { wallet } = useAccount();
-  const { network, settings } = useSession();
-  const [text, setText] = useState("");
-  const [request, setRequest] = useState<SignerRequest>();
-  const [isInvalid, setInvalid] = useState(false);
-  const [isDone, setDone] = useState(false);
-  const [isConfirming, setConfirming] = useState(false);
-  const { isBusy, run, error } = useTask();
-  const latest = useRef("");
+  const { text, result, setText, check } = useCheckedText<SignerRequest | "invalid">();
   const read = async (next: string) => {
-    latest.current = next;
     setText(next);
-    setRequest(undefined);
-    setDone(false);
-    setInvalid(false);
-    if (next.trim() === "") return;
-    // Ignore the result for a file that was replaced meanwhile: the summary on screen must describe the text that gets signed.
-    try {
-      const result = await wallet.readSignerRequest(next);
-      if (latest.current === next) setRequest(result);
-    } catch {
-      if (latest.current === next) setInvalid(true);
-    }
+    if (next.trim() !== "") await check(() => wallet.readSignerRequest(next).catch(() => "invalid" as const));
   };
-  const respond = async () => {
-    saveFile("signer-response.json", await wallet.fulfillSignerRequest(text));
-    setDone(true);
-  };
-  const isLarge =
-    request?.kind === "payment" &&
-    [...outflowsOf(request)].some(([tokenId, amount]) =>
-      needsPassword({ amount }, tokenOf(network, tokenId), settings.values.value.passwordThreshold),
-    );
   return (
     <Section title={messages.sign}>
       <p>{messages.signText}</p>
@@ -66,10 +40,33 @@ export function SignRequest() {
         choose={messages.chooseFile}
         accept=".json,application/json"
         value={text}
-        error={isInvalid && messages.invalidRequest}
+        error={result === "invalid" && messages.invalidRequest}
         onInput={(next) => void read(next)}
       />
-      {request?.kind === "keyImages" && (
+      {typeof result === "object" && <Respond key={text} text={text} request={result} />}
+    </Section>
+  );
+}
+
+/** Shows the summary of a request file's text, and creates the response. */
+function Respond({ text, request }: { readonly text: string; readonly request: SignerRequest }) {
+  const { wallet } = useAccount();
+  const { network, settings } = useSession();
+  const [isDone, setDone] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
+  const { isBusy, run, error } = useTask();
+  const respond = async () => {
+    saveFile("signer-response.json", await wallet.fulfillSignerRequest(text));
+    setDone(true);
+  };
+  const isLarge =
+    request.kind === "payment" &&
+    [...outflowsOf(request)].some(([tokenId, amount]) =>
+      needsPassword({ amount }, tokenOf(network, tokenId), settings.values.value.passwordThreshold),
+    );
+  return (
+    <>
+      {request.kind === "keyImages" && (
         <Notice
           title={messages.syncRequest(number(request.outputs))}
           action={
@@ -81,7 +78,7 @@ export function SignRequest() {
           {messages.syncRequestText}
         </Notice>
       )}
-      {request?.kind === "payment" && (
+      {request.kind === "payment" && (
         <div class="stack">
           <Report {...request.report} />
           {request.unusualOutputs.map(({ subaddress, amount }, index) => (
@@ -99,7 +96,7 @@ export function SignRequest() {
         </div>
       )}
       {isDone && (
-        <Notice tone="good" title={request?.kind === "payment" ? messages.signed : messages.responseSaved} />
+        <Notice tone="good" title={request.kind === "payment" ? messages.signed : messages.responseSaved} />
       )}
       {error !== undefined && <Notice tone="failed" title={error} />}
       {isConfirming && (
@@ -109,7 +106,7 @@ export function SignRequest() {
           onClose={() => setConfirming(false)}
         />
       )}
-    </Section>
+    </>
   );
 }
 

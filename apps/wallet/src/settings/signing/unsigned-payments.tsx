@@ -1,6 +1,7 @@
-import { amount, Button, LinkButton, Notice, Section } from "@mobilecoin-ts/ui";
+import { Button, LinkButton, Notice, Section } from "@mobilecoin-ts/ui";
 import { saveFile } from "../../browser/save-file.ts";
 import { useTask } from "../../errors/use-task.ts";
+import { useMaskableAmount } from "../../masking/hidden-amounts.ts";
 import { type PagePayment, tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { statusPath } from "../../session/payments/status-path.ts";
 import { messages } from "./messages.ts";
@@ -24,6 +25,7 @@ function PreparedPayment({ payment }: { readonly payment: PagePayment }) {
   const { network } = useSession();
   const { payments } = useAccount();
   const { run, error } = useTask();
+  const amount = useMaskableAmount();
   const total = amount(payment.amount, tokenOf(network, payment.tokenId));
   const isSigned = payment.status.state === "prepared";
   const download = async () => saveFile("signing-request.json", await payment.signingRequest());

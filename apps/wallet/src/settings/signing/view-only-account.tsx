@@ -1,7 +1,8 @@
-import { amount, Button, Notice, Section } from "@mobilecoin-ts/ui";
+import { Button, Notice, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { saveFile } from "../../browser/save-file.ts";
 import { useTask } from "../../errors/use-task.ts";
+import { useMaskableAmount } from "../../masking/hidden-amounts.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { FileField } from "../file-field.tsx";
 import { messages } from "./messages.ts";
@@ -28,6 +29,7 @@ function SyncRequest() {
   const { network } = useSession();
   const { wallet, view } = useAccount();
   const { isBusy, run, error } = useTask();
+  const amount = useMaskableAmount();
   const unverifiedBalances = [...view.value.balances].filter(([, { unverified }]) => unverified > 0n);
   const download = async () => {
     const request = await wallet.keyImageRequest();
