@@ -8,8 +8,14 @@ import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 
 const chromium = findChromium();
 
-/** The stories of other apps, and those whose amounts are being entered or reviewed. */
-const UNMASKED_STORIES = /^(?:ui|explorer|tour)\//;
+/** The stories of other apps and of prices, and those whose amounts are being entered or reviewed. */
+const UNMASKED_STORIES = [
+  /^(?:ui|explorer|tour|rates)\//,
+  /^pay\/(?:request|review|password|merge)/,
+  /^gifts\/(?:new-review|claim|welcome)/,
+  /^swaps\/(?:new-review|take)/,
+  /^payments\/(?:sending|not-sent|ready|rejected|proof-rejected|cancel-review)$/,
+];
 
 describe.skipIf(chromium === undefined)("app screens", () => {
   let gallery: Gallery;
@@ -36,7 +42,9 @@ describe.skipIf(chromium === undefined)("app screens", () => {
     await hide(true);
     onTestFinished(() => hide(false));
     const leaks: string[] = [];
-    for (const name of gallery.names.filter((story) => !UNMASKED_STORIES.test(story))) {
+    for (const name of gallery.names.filter(
+      (story) => !UNMASKED_STORIES.some((pattern) => pattern.test(story)),
+    )) {
       await gallery.show(name);
       const text = await gallery.frame.evaluate(() =>
         [
