@@ -1,7 +1,7 @@
 import { parseAmount, requestTestFunds } from "@mobilecoin-ts/client/worker";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { Button, Field } from "@mobilecoin-ts/ui";
-import { useSignal } from "@preact/signals";
+import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 
 const isRequested = () => location.hash === "#faucet";
@@ -31,6 +31,11 @@ export function FaucetForm() {
     if (isOpen.value) form.current?.querySelector("input")?.focus();
   }, [isOpen.value]);
 
+  const edit = (field: Signal<string>) => (text: string) => {
+    field.value = text;
+    result.value = "";
+  };
+
   async function submit(event: Event): Promise<void> {
     event.preventDefault();
     if (isBusy.value) return;
@@ -54,14 +59,8 @@ export function FaucetForm() {
         <h2>Get coins for your own wallet</h2>
         <a href="#top">Close</a>
       </div>
-      <Field label="Address" value={address.value} onInput={(text) => (address.value = text)} />
-      <Field
-        label="Amount"
-        inputMode="decimal"
-        suffix="MOB"
-        value={amount.value}
-        onInput={(text) => (amount.value = text)}
-      />
+      <Field label="Address" value={address.value} onInput={edit(address)} />
+      <Field label="Amount" inputMode="decimal" suffix="MOB" value={amount.value} onInput={edit(amount)} />
       <Button type="submit" busy={isBusy.value}>
         Get coins
       </Button>

@@ -62,7 +62,10 @@ export function PreparePayment() {
             problem === "invalidRecipient" &&
             (codeProblem ? payMessages.problems[codeProblem] : messages.invalidRecipient)
           }
-          onInput={setCode}
+          onInput={(text) => {
+            setCode(text);
+            setProblem(undefined);
+          }}
         />
         <SpendAmountField
           form={form}
