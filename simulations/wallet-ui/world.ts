@@ -133,6 +133,7 @@ export class World {
     await this.#waitForInterrupted(wallet, actor);
     const { balances, payments } = await wallet.home();
     const categoryOf = (title: string) => {
+      if (title === activityMessages.categories.selfTransfer) return "selfTransfer";
       if (title.startsWith(activityMessages.transferTo(""))) return "sent";
       if (title.startsWith(activityMessages.sentTo("")) || title === activityMessages.burned) return "sent";
       if (title.startsWith(activityMessages.transferFrom(""))) return "received";

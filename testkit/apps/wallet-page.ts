@@ -275,6 +275,12 @@ export class WalletPage {
   /** Offers eUSD in exchange for MOB, and returns the offer's link. The account must hold eUSD. */
   async createOffer(gives: string, wants: string): Promise<string> {
     await this.go("/pay/swap/new");
+    await this.screen.find({ css: "select.amount-unit" });
+    await this.screen.driver.evaluate(() => {
+      const unit = document.querySelector<HTMLSelectElement>("select.amount-unit")!;
+      unit.value = "eUSD";
+      return unit.dispatchEvent(new Event("change", { bubbles: true }));
+    }, null);
     await this.screen.type(field(swaps.youGive), gives);
     await this.screen.type(field(swaps.youReceive), wants);
     await this.submitForReview();
