@@ -59,6 +59,8 @@ test.each([
     `https://w.example/#/pay?code=${code}&return=https%3A%2F%2Fs.example%2F${other}`,
   ],
   ["a code that appears twice", `[${code}](mob:///b58/${code})`],
+  ["a code next to a lowercase order number", `${code}, order ${"x7".repeat(30)}`],
+  ["a code next to an uppercase order number", `${code}, order ${"X7".repeat(30)}`],
   ["a code next to a hash", `${code} ${"3f9a1c7E".repeat(8)}`],
   ["a link surrounded by words", `Pay me: mob:///b58/${code} thanks`],
 ])("recognizes %s as a recipient", async (_, text) => {
@@ -133,7 +135,7 @@ test.each([
   ["several", `Not mob:///b58/${code}, but ${other}.`],
   ["several", `Old: ${other} New: ${withZero}`],
   ["several", `${other} ${wrap(code, 4, " ")}`],
-  ["several", `${other}, ${code.slice(0, 70)}`],
+  ["several", `${other}, ${code.slice(0, 45)}`],
   ["otherCurrency", "BTC: 1A1zP1eP5QGefi2DMPTfTL5SLmv7DivfNa."],
   ["otherCurrency", "0x71C7656EC7ab88b098defB751B7401B5f6d8976F"],
   ["otherCurrency", "bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq"],
