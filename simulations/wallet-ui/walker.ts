@@ -394,7 +394,10 @@ export class Walker {
     if (interruption !== undefined) await this.#interrupt(tab, intent, interruption);
     if (interruption === undefined || interruption === "offlineBefore") {
       const status = { css: "[data-status]:not([data-status=sending])" };
-      await tab.wallet.screen.first({ status, error: byRole("alert") });
+      const shown = await tab.wallet.screen.first({ status, error: byRole("alert") });
+      // An error in a sheet blocks the rest of the page until the user leaves it.
+      if (shown === "error" && (await tab.wallet.screen.has({ css: "dialog[open] button" })))
+        await tab.wallet.go("/");
     }
   }
 
