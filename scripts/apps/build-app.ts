@@ -44,8 +44,8 @@ export async function buildApp(name: AppName, folder: string): Promise<readonly 
   );
   for (const file of readdirSync(join(root, source, "static"))) files.set(file, read(`static/${file}`));
   if (name === "tour") {
-    const guides = await renderGuides((path) => readInput(path).toString(), sheet);
-    for (const [path, page] of guides) files.set(path, page);
+    const guides = await renderGuides(readInput, sheet);
+    for (const [path, content] of guides) files.set(path, content);
   }
   const serviceWorker = `${source}/src/service-worker.ts`;
   if (existsSync(join(root, serviceWorker))) {

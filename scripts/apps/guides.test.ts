@@ -2,21 +2,35 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { renderGuides } from "./guides.ts";
 
-const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
-const findLinks = (html: string) => Array.from(html.matchAll(/<a href="([^"]+)"/g), ([, href = ""]) => href);
-const pages = await renderGuides(read, "files/main.css");
+const GUIDES = ["guides/tutorial.html", "guides/run-fog.html"];
+const ORIGIN = "http://devnet.test";
+
+const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url));
+const findLinks = (html: string) =>
+  Array.from(html.matchAll(/<(?:a href|img src)="([^"]+)"/g), ([, href = ""]) => href);
+const files = await renderGuides(read, "files/main.css");
+const readPage = (path: string) => files.get(path)?.toString() ?? "";
 
 test("renders every guide that the tour links to", () => {
-  const links = findLinks(read("apps/tour/src/page/next-steps.tsx")).filter((href) => href !== "/wallet/");
-  expect(links).toEqual([...pages.keys()].map((path) => `/${path}`));
-  expect(pages.get("guides/run-fog.html")).toContain("<code>mobilecoin fog run\n</code></pre>");
+  const links = findLinks(read("apps/tour/src/page/next-steps.tsx").toString());
+  expect(links.filter((href) => href !== "/wallet/")).toEqual(GUIDES.map((path) => `/${path}`));
+  expect(readPage("guides/run-fog.html")).toContain("<code>mobilecoin fog run\n</code></pre>");
 });
 
-test.each([...pages.keys()])("%s links only to pages that a devnet serves", (path) => {
-  const base = new URL(path, "http://devnet.test");
-  const targets = findLinks(pages.get(path) ?? "")
-    .map((href) => new URL(href, base))
-    .filter(({ origin }) => origin === base.origin)
-    .map(({ pathname }) => pathname.slice(1));
-  expect(targets.filter((target) => !pages.has(target))).toEqual([""]);
+test.each(GUIDES)("%s shows no path in place of a link, and no diagram source", (path) => {
+  expect(readPage(path)).toContain('<a href="./docs/');
+  expect(readPage(path)).not.toMatch(/ in the manual\)|flowchart/);
+});
+
+test("every link and image leads to a served file, and every anchor exists", () => {
+  const isServed = ({ pathname, hash }: URL) => {
+    const path = pathname.slice(1);
+    if (hash === "") return path === "" || files.has(path);
+    return readPage(path).includes(` id="${decodeURIComponent(hash.slice(1))}"`);
+  };
+  const broken = [...files.keys()]
+    .filter((path) => path.endsWith(".html"))
+    .flatMap((path) => findLinks(readPage(path)).map((href) => new URL(href, `${ORIGIN}/${path}`)))
+    .filter((url) => url.origin === ORIGIN && !isServed(url));
+  expect(broken.map(String)).toEqual([]);
 });

@@ -19,6 +19,7 @@ const TOOLS = [
   "node_modules/esbuild/package.json",
   "node_modules/rolldown/package.json",
   "node_modules/vitepress/package.json",
+  ".vitepress/markdown.ts",
   "scripts/package/documentation.ts",
   ...["build-app", "bundler", "guides", "licences", "policy"].map((name) => `scripts/apps/${name}.ts`),
 ];

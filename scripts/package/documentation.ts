@@ -94,6 +94,16 @@ export function relinkPage(
   });
 }
 
+/** Returns the repository paths that a page's relative links and images point to. */
+export function listLinkTargets(text: string, source: string): string[] {
+  const targets: string[] = [];
+  replaceLinks(text, source, ({ label, target }) => {
+    targets.push(target);
+    return label;
+  });
+  return targets;
+}
+
 function linkToRelease(text: string, source: string, release: Release): string {
   return replaceLinks(
     text,
