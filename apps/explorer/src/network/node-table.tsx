@@ -23,7 +23,7 @@ export function NodeTable({ nodes }: { readonly nodes: readonly Api.NetworkNode[
           ),
           wide: true,
         },
-        { title: messages.state, cell: stateOf },
+        { title: messages.state, cell: (node) => <span class="node-phrase">{stateOf(node)}</span> },
         {
           title: messages.atBlock,
           cell: ({ progress }) =>
@@ -33,7 +33,7 @@ export function NodeTable({ nodes }: { readonly nodes: readonly Api.NetworkNode[
         {
           title: messages.quorum,
           cell: ({ node, quorumSet }) =>
-            quorumSet && <span class="node-quorum">{describeQuorumSet(node, quorumSet, nodes)}</span>,
+            quorumSet && <span class="node-phrase">{describeQuorumSet(node, quorumSet, nodes)}</span>,
         },
         {
           title: messages.enclave,
