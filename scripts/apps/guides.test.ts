@@ -9,6 +9,7 @@ const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta
 const findLinks = (html: string) =>
   Array.from(html.matchAll(/<(?:a href|img src)="([^"]+)"/g), ([, href = ""]) => href);
 const files = await renderGuides(read, "files/main.css");
+const pages = [...files.keys()].filter((path) => path.endsWith(".html"));
 const readPage = (path: string) => files.get(path)?.toString() ?? "";
 
 test("renders every guide that the tour links to", () => {
@@ -28,9 +29,12 @@ test("every link and image leads to a served file, and every anchor exists", () 
     if (hash === "") return path === "" || files.has(path);
     return readPage(path).includes(` id="${decodeURIComponent(hash.slice(1))}"`);
   };
-  const broken = [...files.keys()]
-    .filter((path) => path.endsWith(".html"))
+  const broken = pages
     .flatMap((path) => findLinks(readPage(path)).map((href) => new URL(href, `${ORIGIN}/${path}`)))
     .filter((url) => url.origin === ORIGIN && !isServed(url));
   expect(broken.map(String)).toEqual([]);
+});
+
+test("no page has an inline style or script, which the security policy would block", () => {
+  expect(pages.filter((path) => /<[^<>]* style=|<(style|script)\b/.test(readPage(path)))).toEqual([]);
 });

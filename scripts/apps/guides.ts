@@ -37,6 +37,9 @@ export async function renderGuides(
     if (info.trim() === "mermaid") return OMITTED_DIAGRAM;
     return `<pre tabindex="0"><code>${escapeHtml(content)}</code></pre>\n`;
   };
+  // A column's alignment would be an inline style too.
+  markdown.renderer.rules.th_open = () => "<th>";
+  markdown.renderer.rules.td_open = () => "<td>";
 
   const paths = new Map(GUIDES);
   const addLinkedFiles = (extension: RegExp) => {
