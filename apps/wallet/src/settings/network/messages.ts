@@ -19,7 +19,7 @@ export const messages = defineMessages("settings/network", {
   nodes: "Nodes",
   fog: "Fog",
   noFog: "None. Without Fog, the wallet must scan the whole ledger to find payments.",
-  asOf: "Last updated",
+  asOf: "Updated",
   tokens: "Tokens",
   signedBy: "Signed by",
   signedDetail:
