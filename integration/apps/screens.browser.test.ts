@@ -77,6 +77,13 @@ describe.skipIf(chromium === undefined)("on a screen of 320 pixels", () => {
     expect(await button.evaluate((element) => element.getBoundingClientRect().bottom)).toBeLessThan(320);
   });
 
+  test("the privacy log says that backups contain it", async () => {
+    await gallery.show("settings/privacy");
+    await expect
+      .poll(() => gallery.frame.getByText("This log is encrypted").textContent())
+      .toContain("in the backups that you download");
+  });
+
   test("a request's warning comes before its note", async () => {
     await gallery.show("pay/request-review-link");
     await expect
@@ -112,6 +119,7 @@ describe.skipIf(chromium === undefined)("on a screen of 320 pixels", () => {
         "Alice Moreau and 2 others",
         "Burned",
         "Sent",
+        "Gift created",
       ]);
   });
 

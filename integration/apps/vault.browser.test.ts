@@ -266,6 +266,32 @@ describe("restoring and protecting the web wallet", () => {
     await other.close();
   });
 
+  test("asks for a missing account name after the phrase, and keeps the phrase after Back", async () => {
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const tab = await visitor.newPage();
+    const wallet = await WalletPage.open(chromiumDriver(tab), apps.wallet);
+    await wallet.create();
+    await wallet.go("/settings/accounts/add");
+    await button(tab, "Restore an account").click();
+    await pasteInto(tab.getByLabel("Word 1", { exact: true }), generateMnemonic());
+    const name = tab.getByLabel("Account name");
+    const submitPhrase = async () => {
+      await tab.getByText("This recovery phrase is valid").waitFor();
+      await button(tab, "Continue").click();
+      await name.waitFor();
+    };
+    await submitPhrase();
+    await tab.goBack();
+    await submitPhrase();
+
+    await button(tab, "Continue").click();
+    await tab.locator("[aria-invalid]").waitFor();
+    await typeInto(name, "Rent");
+    await button(tab, "Continue").click();
+    await name.waitFor({ state: "detached" });
+    expect((await wallet.home()).account).toBe("Rent");
+  });
+
   test("keeps the keys through a lock after site data is cleared, and saves them again", async () => {
     const devtools = await page.context().newCDPSession(page);
     const { origin } = new URL(apps.wallet);
