@@ -7,8 +7,10 @@
 import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { fold, isLabelWord } from "./label-words.ts";
 
-export const CONVERT_AMOUNTS =
-  "if that is the unit of the amounts, convert them to a token and write that token instead; only if it is not, remove that text";
+/** Returns the advice for text that may be a unit. `remedy` is the fix if it is something else. */
+export function adviseConversion(remedy = "remove that text"): string {
+  return `if that is the unit of the amounts, convert them to a token and write that token instead; only if it is not, ${remedy}`;
+}
 
 export interface Unit {
   /** A fraction or multiple of a token, a scale and an unknown unit are of the kind `other`. */
@@ -73,9 +75,10 @@ const SCALES = new RegExp(
     String.raw`(?<![\p{L}\d'’])(?:${PREFIX})[ _.-]?(?:mob|eusd|mobilecoin)s?(?!\p{L})`,
     String.raw`(?:\b(?:in|en|em) |[([])(?:${SCALE})(?!\p{L})`,
     String.raw`\b(?:${SCALE})\.?(?:$| (?:of (?:an? )?|de )?(?:mob|eusd)\b)`,
-    String.raw`(?:\b(?:in|en|em|x|per|units? of|multiples of) ?|[×*] ?|\b1/)(?:1[,.' ]?00+s?|0[.,]0*1)(?![\d,.]?\d)`,
+    String.raw`(?:\b(?:in|en|em|x|per|by|units? of|multiples of)|[×*÷]|(?<![\d ]) ?/|\b1/) ?(?:1[,.' ]?00+s?|1k|0[.,]0*1)(?![\d,.]?\d)`,
+    String.raw`[([]k[)\]]|(?<=\b(?:amounts?|figures|mob|eusd) ?)[([/](?:[km]|mn|bn|1[,.' ]?000)(?:[)\]]|$)`,
     String.raw`(?<![\d,.]|\d )['’]?000['’]?s?\b|\b1,?000s\b|\b10 ?\^ ?-?\d+|\b1e-?\d+\b|\bin [km]\b`,
-    String.raw`\b(?:unit|point|credit) ?= ?[\d.,]+|[千万萬][)]|тыс\.`,
+    String.raw`\b(?:unit|point|credit) ?= ?[\d.,]+|[千万萬][)]|тыс\.|\bin \p{L}{1,20} currency`,
   ].join("|"),
   "giu",
 );
@@ -89,9 +92,27 @@ const DECLARATIONS = new RegExp(
   "giu",
 );
 
+/** A token that is specified by its id, as in `Token ID: 1`. */
+const TOKEN_IDS =
+  /\b(?:token|(?:asset|coin|currency)(?=:|[ _]?(?:id|code)))(?:[ _]?(?:id|code))?[:=# ]{1,4}(?<id>\d{1,20})(?![.,]?\d)/giu;
+
+/** The expressions in which a currency's name has another meaning. */
+const IDIOMS = /(?<=\d )(?:per|pour)[ -]cent\b|\b(?:my|your) two cents\b/gi;
+
+/** A number with the words or signs next to it, or the source of a conversion. */
+const SUMS = /(?:[\p{L}\p{Sc}]+:? ?)?(?<number>\d(?:[\d.,'’]*\d)?)(?: ?[\p{L}\p{Sc}]+)?|\bfrom \S+/giu;
+
+/** Returns the id in a text such as `asset id: 1`, if it has one. */
+export function findTokenId(text: string): bigint | undefined {
+  const [match] = normalize(text).matchAll(TOKEN_IDS);
+  const id = match?.groups?.id;
+  return id === undefined ? undefined : BigInt(id);
+}
+
 /** Returns the words and signs in a title or a heading that name a token, or may name another unit. */
 export function findUnits(text: string, network: TokenSource): readonly Unit[] {
-  const visible = normalize(text);
+  const visible = normalize(text).replace(IDIOMS, " ");
+  const ids = (visible.match(TOKEN_IDS) ?? []).map((id): Unit => ({ kind: "token", text: id }));
   const scales = (visible.match(SCALES) ?? []).map((scale): Unit => ({ kind: "other", text: scale }));
   // The length limit keeps the patterns fast in a file that is not a list.
   const words = new Set(visible.match(/[\p{L}\p{M}]{1,100}|\p{Sc}/gu));
@@ -101,7 +122,7 @@ export function findUnits(text: string, network: TokenSource): readonly Unit[] {
     ...(visible.match(/(?<=\b[Ii]n )[A-Z]{3,5}\b/g) ?? []),
   ];
   const unknown = declared.filter((word) => !isLabelWord(word) && findUnit(word, network) === undefined);
-  return [...scales, ...known, ...unknown.map((word): Unit => ({ kind: "other", text: word }))];
+  return [...scales, ...ids, ...known, ...unknown.map((word): Unit => ({ kind: "other", text: word }))];
 }
 
 /** Returns the units that a note gives to its row's amount, as `mMOB` and `amount in cents` do, but not `my two cents`. */
@@ -116,12 +137,39 @@ export function findNoteUnits(text: string, network: TokenSource): readonly Unit
     return isOtherSum && units.some(({ kind }) => kind === "currency") ? [] : units;
   }
   const bare = visible.replace(/^\(|\)$/g, "");
-  if (/^(?:in|en|em) \S{1,20}(?: of \S+| units)?$/i.test(bare)) {
+  if (/^(?:(?:pay|paid) in|amount is|in|en|em) \S{1,20}(?: of \S+| units)?$/i.test(bare)) {
     // An unknown word here is more likely to be a place than a unit.
     return findUnits(bare, network).filter((unit) => !/^[A-Z]+$/.test(unit.text) || unit.kind !== "other");
   }
   const isScale = bare.match(SCALES)?.[0] === bare && !/^\p{Lu}\p{Ll}+[^s]$|^\d+$/u.test(bare);
   return isScale || bare === "cents" ? [{ kind: "other", text: bare }] : [];
+}
+
+/** Returns the tokens and scaled tokens anywhere in a note, and its currencies unless they belong to a sum other than `amount`. */
+export function findMentionedUnits(note: string, amount: string, network: TokenSource): readonly Unit[] {
+  // Addresses, links and hashes contain symbols by chance.
+  const words = normalize(note)
+    .split(" ")
+    .filter((word) => word.length <= 40 && !/@|:\/\//.test(word))
+    .join(" ");
+  const tokens = findUnits(words, network).filter(
+    ({ kind, text }) => kind === "token" || (kind === "other" && /mob|eusd|^in /i.test(text)),
+  );
+
+  const rest = words.replace(SUMS, (sum, number?: string) =>
+    number !== undefined && getDigits(number) === getDigits(amount) ? sum : " ",
+  );
+  // A word such as Yen is more likely to be a name, unless its position shows that it is a unit.
+  const inPosition: readonly string[] = rest.match(/(?<=\b(?:in|en|em|is) |\d ?)\p{L}+/giu) ?? [];
+  const currencies = findUnits(rest, network).filter(
+    ({ kind, text }) => kind === "currency" && (readUnitCell(text, network) || inPosition.includes(text)),
+  );
+  return [...tokens, ...currencies];
+}
+
+/** Returns a number's digits, which are the same for `1,250.50` and `1250,5`. */
+function getDigits(number: string): string {
+  return number.replace(/[.,]00?$|(?<=[.,]\d)0$/, "").replace(/\D/g, "");
 }
 
 /**

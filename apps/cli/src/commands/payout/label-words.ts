@@ -4,6 +4,7 @@ const LABEL_WORDS: ReadonlySet<string> = new Set(
   tip tips fee fees grant refund commission compensation earnings share sum total subtotal value balance price cost qty
   quantity transfer send net gross due owed owing final base basic approved outstanding invoice take home after before tax
   taxes deductions this day week month year daily weekly monthly annual mobilecoin token tokens whole full in to be of for the
+  incl excl vat rounded advance arrears dispute contract question ok new done ordnung
   betrag betrage betraege summe gesamt gesamtbetrag lohn gehalt auszahlung auszahlungsbetrag zahlung netto brutto zu zahlen
   montant montants somme salaire paie prime brut payer verser a en de du
   importe importes monto cantidad salario sueldo pago pagar neto bruto valor valores quantia pagamento liquido em do importo

@@ -5,7 +5,7 @@
 import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { containsAddress } from "./find-addresses.ts";
-import { CONVERT_AMOUNTS, findHeadingUnits } from "./find-units.ts";
+import { adviseConversion, findHeadingUnits } from "./find-units.ts";
 import { quoteCell } from "./row-problems.ts";
 
 const COLUMNS = ["id", "address", "amount", "token", "name"] as const;
@@ -121,11 +121,6 @@ export function suggestIdOption({ headings, columns }: Header): string | undefin
   return heading && formatFlag("id", heading);
 }
 
-/** Returns whether a heading appears to be above amounts. */
-export function resemblesAmount(heading: string): boolean {
-  return findLikely([heading], "amount") !== undefined;
-}
-
 function formatFlag(column: Column, heading: string | undefined): string {
   // The user may paste the option into a shell, which would interpret these characters.
   return `--${column}-column ${heading === undefined || /["$`\\!]/.test(heading) ? "HEADING" : quoteCell(heading)}`;
@@ -199,7 +194,7 @@ function readTokens(
   if (other !== undefined) {
     throw new CliError(
       `row ${row}: the heading of the amounts contains ${quoteCell(other.text)}, which is not a token; expected MOB, eUSD or a symbol that the network lists`,
-      { advice: CONVERT_AMOUNTS },
+      { advice: adviseConversion() },
     );
   }
   if (suffix !== undefined && options.amountColumn === undefined) {

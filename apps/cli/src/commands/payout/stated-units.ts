@@ -1,26 +1,34 @@
 /**
  * Compares the unit in which a row would be paid with the units in the text that a payout otherwise ignores. A statement
- * about the amounts must name exactly that unit, whatever the options are. A currency that is only mentioned, as in an
- * exchange rate, is accepted if the file specifies the row's token.
+ * about the amounts must name exactly that unit, whatever the options are. A unit that is only mentioned, as in an
+ * exchange rate or a note, is accepted if the file specifies the row's token.
  */
 
 import type { Token } from "@mobilecoin-ts/sdk";
 import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
-import { CONVERT_AMOUNTS, findNoteUnits, findUnits, readUnitCell, type Unit } from "./find-units.ts";
+import {
+  adviseConversion,
+  findMentionedUnits,
+  findNoteUnits,
+  findTokenId,
+  findUnits,
+  readUnitCell,
+  type Unit,
+} from "./find-units.ts";
 import { fold, isLabelWord } from "./label-words.ts";
 import { quoteCell, RowError, rejectProblems } from "./row-problems.ts";
 import type { Table, TableRow } from "./table.ts";
 
 /** The headings of a column that can only hold the unit of the amounts. */
 const UNIT_HEADINGS =
-  /^(?:(?:amount|pay|payment|payout)[ _-]?)?(?:units?|uom|einheit|unite|unidade?|denom(?:ination)?|scale|multiplier|currency|curr?|ccy|wae?hrung|whg|devise|monnaie|moneda|divisa|moeda|[vw]aluta|token|asset|coin|crypto(?:currency)?|symbol|ticker)(?:[ _-]?(?:code|name|symbol|type|of (?:amount|measure|payment)))?$/;
+  /^(?:(?:amount|pay|payment|payout)[ _-]?)?(?:units?|uom|einheit|unite|unidade?|denom(?:ination)?|scale|multiplier|decimals|currency|curr?|ccy|wae?hrung|whg|devise|monnaie|moneda|divisa|moeda|[vw]aluta|token|asset|coin|crypto(?:currency)?|symbol|ticker)(?:[ _-]?(?:code|name|symbol|type|of (?:amount|measure|payment)))?$/;
 
 /** The headings under which a word such as Euro is a person's name. */
 const NAME_HEADINGS =
   /^(?:(?:first|last|full|user|nick|sur|vor|nach)[ _]?)?name$|^(?:user|handle|recipient|payee)$/i;
 
 /** Matches a sum of money or the source of a conversion, as in `1 MOB = 0.25 USD` or `converted from EUR`. */
-const MENTIONS = /(?:\d ?|\bfrom )(?:\p{L}+|\p{Sc})|\p{Sc} ?\d/giu;
+const MENTIONS = /(?:\d ?(?:per |pour )?|\bfrom )(?:\p{L}+|\p{Sc})|\p{Sc} ?\d/giu;
 
 /** A unit outside the amount and token columns. */
 export interface Remark extends Unit {
@@ -76,7 +84,7 @@ export function readRemarks(table: Table, network: TokenSource): readonly Remark
     }
   }
 
-  rejectProblems(problems, `${CONVERT_AMOUNTS}; this command sent nothing`);
+  rejectProblems(problems, `${adviseConversion()}; this command sent nothing`);
   return remarks;
 }
 
@@ -90,26 +98,38 @@ export function requireSameUnit(
 ): void {
   const isPaidUnit = (text: string) => {
     const unit = findUnit(text, network);
-    return unit?.id === token.id && unit.decimals === token.decimals;
+    if (unit === undefined) return findTokenId(text) === token.id;
+    return unit.id === token.id && unit.decimals === token.decimals;
   };
-  const reject = ({ place, text }: Pick<Remark, "place" | "text">) =>
+  const reject = ({ place, text }: Pick<Remark, "place" | "text">, remedy?: string) =>
     new RowError(
-      `${place} contains ${quoteCell(text)}, but the amount would be paid in ${token.symbol}; ${CONVERT_AMOUNTS}`,
+      `${place} contains ${quoteCell(text)}, but the amount would be paid in ${token.symbol}; ${adviseConversion(remedy)}`,
     );
 
-  const { id, address, amount, name, token: tokenColumn } = table.columns;
+  const { id, address, amount = 0, name, token: tokenColumn } = table.columns;
   const mentions = [...remarks];
   for (const [index, text] of cells.entries()) {
     if (text === "" || [address, amount, tokenColumn].includes(index)) continue;
     const place = `column ${index + 1}`;
-    if (isUnitCell(table, index, text)) {
-      if (!isPaidUnit(text)) throw reject({ place, text });
-    } else if (index !== id && index !== name) {
-      const stated = findNoteUnits(text, network).find((unit) => !isPaidUnit(unit.text));
-      if (stated !== undefined) throw reject({ ...stated, place });
-      const unit = readUnitCell(text, network);
-      const isName = unit?.kind === "currency" && NAME_HEADINGS.test(table.headings[index] ?? "");
-      if (unit !== undefined && !isName) mentions.push({ ...unit, place });
+    const heading = table.headings[index] ?? "";
+    const tokenId = /^\d+$/.test(text) ? findTokenId(`${heading}: ${text}`) : undefined;
+    if (tokenId !== undefined || isUnitCell(table, index, text)) {
+      if (tokenId === token.id || isPaidUnit(text)) continue;
+      throw reject({ place, text }, 'give that column a heading such as "note"');
+    }
+    if (index === id || index === name) continue;
+
+    const isConflict = (unit: Unit) =>
+      !isPaidUnit(unit.text) && !(unit.kind === "currency" && NAME_HEADINGS.test(heading));
+    const stated = findNoteUnits(text, network).find((unit) => !isPaidUnit(unit.text));
+    if (stated !== undefined) throw reject({ ...stated, place });
+    const unit = readUnitCell(text, network);
+    if (unit !== undefined) {
+      if (isConflict(unit)) mentions.push({ ...unit, place });
+    } else if (source === "default" || source === "option") {
+      const mentioned = findMentionedUnits(text, cells[amount] ?? "", network).find(isConflict);
+      if (mentioned !== undefined)
+        throw reject({ ...mentioned, place }, `write ${token.symbol} after the row's amount`);
     }
   }
 
@@ -136,7 +156,8 @@ export function rejectUnitRow({ columns }: Table, row: TableRow, network: TokenS
 
 function isUnitCell({ headings, columns: { amount = 0 } }: Table, index: number, text: string): boolean {
   const heading = fold(headings[index] ?? "");
-  if (heading === "") return index === amount + 1 && /^\S{1,12}$/.test(text) && /\p{Lu}{2}/u.test(text);
+  const isSymbol = /^\S{1,12}$/.test(text) && /\p{Lu}{2}/u.test(text) && !isLabelWord(text);
+  if (heading === "") return index === amount + 1 && isSymbol;
   // A factor of 1 changes nothing, and a number of units is a quantity.
   const isNumber = text === "1" || (heading === "units" && /^[\d.,]+$/.test(text));
   return UNIT_HEADINGS.test(heading) && !isNumber;
