@@ -396,6 +396,7 @@ export const pay: Pick<
     allowPartial: "Teiltausch erlauben",
     allowPartialHint:
       "Das Angebot kann dann auch teilweise zum selben Kurs angenommen werden. Es endet mit dem ersten Tausch.",
+    minimumMissing: "Gib einen Mindestbetrag ein oder schalte den Teiltausch aus",
     minimumTooHigh: "Gib höchstens den Betrag ein, den du anbietest",
     expiryHint:
       "Angebote laufen nach einer bestimmten Anzahl von Blöcken ab. Wie lange das dauert, hängt von der Aktivität im Netzwerk ab.",

@@ -391,6 +391,7 @@ export const pay: Pick<
     allowPartial: "Permitir intercambios parciales",
     allowPartialHint:
       "Permite aceptar una parte de la oferta al mismo tipo de cambio. El primer intercambio cierra la oferta.",
+    minimumMissing: "Escribe un importe mínimo o desactiva los intercambios parciales",
     minimumTooHigh: "No puede superar el importe que entregas",
     expiryHint:
       "Las ofertas vencen tras cierto número de bloques, así que el plazo depende de la actividad de la red.",

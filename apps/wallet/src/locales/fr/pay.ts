@@ -399,6 +399,7 @@ export const pay: Pick<
     allowPartial: "Autoriser les échanges partiels",
     allowPartialHint:
       "Permet d’accepter une partie de l’offre au même taux. Le premier échange met fin à l’offre.",
+    minimumMissing: "Saisissez un montant minimum ou désactivez les échanges partiels",
     minimumTooHigh: "Ne dépassez pas le montant que vous donnez",
     expiryHint:
       "Les offres expirent après un certain nombre de blocs. Le délai dépend donc de l’activité du réseau.",

@@ -372,6 +372,7 @@ export const pay: Pick<
     allowPartial: "Permitir troca parcial",
     allowPartialHint:
       "Permite que alguém aceite parte da oferta pela mesma cotação. A primeira troca encerra a oferta.",
+    minimumMissing: "Digite um valor mínimo ou desative as trocas parciais",
     minimumTooHigh: "O mínimo não pode passar do valor que você paga",
     expiryHint:
       "As ofertas expiram após um certo número de blocos, então o prazo depende do movimento da rede.",

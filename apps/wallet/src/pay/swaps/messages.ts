@@ -36,6 +36,7 @@ export const messages = defineMessages("pay/swaps", {
   allowPartial: "Allow partial swaps",
   allowPartialHint:
     "Lets someone accept part of the offer at the same rate. The first swap closes the offer.",
+  minimumMissing: "Enter a minimum amount, or turn off partial swaps",
   minimumTooHigh: "Enter no more than the amount you give",
   expiryHint: "Offers expire after a number of blocks, so the time depends on network activity.",
   review: "Review",

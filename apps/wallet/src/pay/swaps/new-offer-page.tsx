@@ -15,14 +15,15 @@ import { estimateDuration } from "../../payments/block-time.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
 import { offerSpend } from "../../spend/link-spends.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
-import { type AmountEntry, checkMinimum } from "../amount/amount-entry.ts";
+import type { AmountEntry } from "../amount/amount-entry.ts";
 import { AmountField } from "../amount/amount-field.tsx";
-import { parseAmount } from "../amount/read-amount.ts";
+import { parseAmount, readAmount } from "../amount/read-amount.ts";
 import { SpendAmountField } from "../amount/spend-amount-field.tsx";
 import { useAmountForm } from "../amount/use-amount-form.ts";
 import { useOrder } from "../merge-for.tsx";
 import { messages as payMessages } from "../messages.ts";
 import { messages } from "./messages.ts";
+import { checkMinFill } from "./min-fill.ts";
 
 /** The available offer lifetimes, in blocks. */
 const LIFETIMES = { short: 50n, medium: 1_000n, long: 10_000n } as const;
@@ -51,9 +52,10 @@ export function NewOfferPage() {
   const wanted = parseAmount(want.typed, wantToken, language.value);
   const isSameToken = giveToken.id === wantToken.id;
   const minFill = parseAmount(minimum ?? "", giveToken, language.value);
-  const checkMinFill = (fill: bigint) =>
-    fill > (given ?? fill) ? messages.minimumTooHigh : checkMinimum(fill, form);
-  const minFillError = minFill === undefined ? undefined : checkMinFill(minFill);
+  const minFillError =
+    minimum === undefined
+      ? undefined
+      : checkMinFill(readAmount(minimum, giveToken, language.value), given, form);
   const isReady =
     given !== undefined &&
     wanted !== undefined &&
