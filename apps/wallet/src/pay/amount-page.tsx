@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { isRedemption } from "../codes/redemption.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { FiatValue } from "../prices/fiat-value.tsx";
-import { isRequestedAmount } from "../recipients/payee.ts";
+import { findRequiredToken, isRequestedAmount } from "../recipients/payee.ts";
 import { AmountAction } from "./amount/amount-field.tsx";
 import { SpendAmountField } from "./amount/spend-amount-field.tsx";
 import { useAmountForm } from "./amount/use-amount-form.ts";
@@ -26,7 +26,7 @@ export interface AmountPageProps {
 /** Renders the page for entering a payment's amount. A requested amount is fixed until the user chooses to change it. */
 export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   const { payee, note, redemption, returnUrl } = draft;
-  const form = useAmountForm("payment", draft, onChange, payee.asked?.tokenId);
+  const form = useAmountForm("payment", draft, onChange, findRequiredToken(payee));
   const { amount, error, token } = form;
   const isReady = amount !== undefined && error === undefined && isRedemption(redemption);
   const [isFixed, setFixed] = useState(

@@ -8,7 +8,7 @@ import { offerText } from "../codes/offer-text.ts";
 import { recentFirst } from "../pay/recent-first.ts";
 import { MemoryWallet } from "../session/testing/memory-wallet.ts";
 import { sampleContacts } from "../session/testing/sample-session.ts";
-import { contactsNamed, understand } from "./payee.ts";
+import { contactsNamed, findRequiredToken, understand } from "./payee.ts";
 
 const account = new MemoryWallet([5n]);
 const address = AccountKey.random().defaultSubaddress;
@@ -89,6 +89,25 @@ test("reads a payment request and leaves its unspecified fields open", async () 
     payee: { asked: { amount: undefined, tokenId: 0n, note: "" } },
   });
 });
+
+test.each([
+  [0n, 0n, undefined],
+  [7n, 0n, 0n],
+  [0n, 1n, 1n],
+  [7n, 1n, 1n],
+])(
+  "a request for %s of token %s requires the token that the SDK accepts",
+  async (value, tokenId, required) => {
+    const request = { address, value, tokenId, paymentId: 0n, memo: "" };
+    const to = encodePrintable({ kind: "paymentRequest", request });
+    const input = await read(to);
+    expect(input.kind === "payee" && findRequiredToken(input.payee)).toBe(required);
+    for (const id of [0n, 1n]) {
+      const error = await wallet.quote({ to, amount: 1n, tokenId: id }).then(() => "", String);
+      expect(error.includes("pay in the requested token")).toBe(id !== (required ?? id));
+    }
+  },
+);
 
 test("extracts a request's address, and removes control characters from its note", async () => {
   const request = { address, value: 1n, tokenId: 0n, paymentId: 0n, memo: "Tea\n\u202eBOM 001" };

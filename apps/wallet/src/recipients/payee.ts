@@ -37,6 +37,12 @@ export function isRequestedAmount({ asked }: Payee, amount: bigint | undefined, 
   return amount !== undefined && asked?.amount === amount && asked.tokenId === tokenId;
 }
 
+/** Returns the only token in which a payee can be paid, or undefined if the sender may choose it. */
+export function findRequiredToken({ asked }: Payee): bigint | undefined {
+  // Token 0 is also the encoding of no token, so only an amount makes it binding.
+  return asked?.tokenId === 0n && asked.amount === undefined ? undefined : asked?.tokenId;
+}
+
 /** The burn address. Funds sent to it can never be spent. */
 export const BURN: Payee = {
   ...{ code: BURN_CODE, address: BURN_CODE, addressHash: BURN_ADDRESS_HASH, isBurn: true },

@@ -1,11 +1,19 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { Merging } from "../pay/merging.ts";
 import type { OpenAccount } from "../session/session.ts";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { TestBrowser } from "../session/testing/test-browser.ts";
-import { computeLimits, findMaxFill, findShortfall, quoteMerges, type SpendKind } from "./limits.ts";
+import {
+  computeLimits,
+  fetchAllConditions,
+  findKnownFee,
+  findMaxFill,
+  findShortfall,
+  quoteMerges,
+  type SpendKind,
+} from "./limits.ts";
 import { offerSpend, swapSpend } from "./link-spends.ts";
 import { type Spend, SpendReview } from "./spend-review.ts";
 
@@ -123,4 +131,15 @@ test("an offer of the minimum can be accepted, and a smaller one cannot", async 
     ).quote();
   await expect(quote(min - 1n)).rejects.toMatchObject({ reason: "nothingAfterFee" });
   await expect(quote(min)).resolves.toMatchObject({ merges: 0 });
+});
+
+test("one request makes the network's fee known for every token", async () => {
+  const { ledger, account, other } = await openAccounts([MOB]);
+  const { wallet } = account;
+  const networkState = vi.spyOn(ledger, "networkState");
+  const conditions = await fetchAllConditions(wallet);
+  expect([findKnownFee(wallet, 0n), findKnownFee(wallet, 1n)]).toEqual([400_000_000n, 1_024n]);
+  expect([findKnownFee(wallet, 99n), findKnownFee(other.wallet, 1n)]).toEqual([undefined, undefined]);
+  expect(networkState).toHaveBeenCalledOnce();
+  expect(conditions.get(1n)).toEqual(await wallet[INTERNALS].fetchConditions(1n));
 });

@@ -44,6 +44,21 @@ export interface Limits {
   readonly afterMerging: bigint;
 }
 
+/** The network's latest response to each wallet, by token id. */
+const knownConditions = new WeakMap<Wallet, ReadonlyMap<bigint, Conditions>>();
+
+/** Requests the conditions of all tokens together, and remembers their fees. Throws if the network is unreachable. */
+export async function fetchAllConditions(wallet: Wallet): Promise<ReadonlyMap<bigint, Conditions>> {
+  const conditions = await wallet[INTERNALS].fetchAllConditions();
+  knownConditions.set(wallet, conditions);
+  return conditions;
+}
+
+/** Returns a token's fee from the latest `fetchAllConditions`, if there was one. It does not use the network. */
+export function findKnownFee(wallet: Wallet, tokenId: bigint): bigint | undefined {
+  return knownConditions.get(wallet)?.get(tokenId)?.fee;
+}
+
 /** Returns the limits for the account's synced outputs, without using the network. */
 export async function computeLimits(
   wallet: Wallet,

@@ -8,6 +8,7 @@ import {
   describeAvailable,
   describeProblem,
   type Funds,
+  listTokenIds,
   resolveEntry,
 } from "./amount-entry.ts";
 import { readAmount } from "./read-amount.ts";
@@ -100,4 +101,15 @@ test("only an edited fiat amount determines the token amount, and only with a ra
   expect(resolveEntry(enter(false), funds, rate, "en")).toBe("3");
   expect(resolveEntry(enter(true), funds, rate, "en")).toBe("10");
   expect(resolveEntry(enter(true), funds, undefined, "en")).toBe("");
+});
+
+test("a form offers only the token that a request requires", () => {
+  const balances = new Map([[EUSD.id, { total: 1n }]]);
+  const list = (selected?: bigint, required?: bigint) =>
+    listTokenIds([MOB, EUSD, T2], balances, selected, required);
+  expect([list(), list(2n)]).toEqual([
+    [0n, 1n],
+    [0n, 1n, 2n],
+  ]);
+  expect([list(0n, 0n), list(1n, 1n), list(2n, 2n)]).toEqual([[0n], [1n], [2n]]);
 });

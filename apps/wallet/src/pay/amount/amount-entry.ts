@@ -32,6 +32,19 @@ export interface Funds {
   readonly areHidden: boolean;
 }
 
+/** Returns the tokens that a form offers: only the required one, or else MOB, the selected one and those with a balance. */
+export function listTokenIds(
+  tokens: readonly Pick<Token, "id">[],
+  balances: ReadonlyMap<bigint, Pick<Balance, "total">>,
+  selected: bigint | undefined,
+  required: bigint | undefined,
+): readonly bigint[] {
+  if (required !== undefined) return [required];
+  return tokens
+    .map(({ id }) => id)
+    .filter((id) => id === 0n || id === selected || (balances.get(id)?.total ?? 0n) > 0n);
+}
+
 /** Returns the token that a form starts in: the first one whose balance is above the fee, or else MOB. */
 export function chooseToken(tokens: readonly Token[], balances: ReadonlyMap<bigint, Balance>): bigint {
   return tokens.find(({ id }) => (balances.get(id)?.total ?? 0n) > estimateFee(id))?.id ?? 0n;

@@ -1,17 +1,23 @@
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import { language } from "@mobilecoin-ts/ui";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { useHiddenAmounts } from "../../masking/hidden-amounts.ts";
 import { isFresh, type Rate } from "../../network/rates/rate.ts";
 import { tokenOf, useAccount, useSession } from "../../session/index.ts";
-import { computeLimits, estimateLimits, type SpendKind } from "../../spend/limits.ts";
+import {
+  computeLimits,
+  estimateLimits,
+  fetchAllConditions,
+  findKnownFee,
+  type SpendKind,
+} from "../../spend/limits.ts";
 import {
   type AmountEntry,
   checkMaximum,
   checkMinimum,
   chooseToken,
   type Funds,
+  listTokenIds,
   resolveEntry,
 } from "./amount-entry.ts";
 import { parseAmount } from "./read-amount.ts";
@@ -32,20 +38,19 @@ export interface AmountForm extends Funds {
 /**
  * Checks an entry against the account's funds.
  *
- * @param requested a token to list even if the account does not hold it
+ * @param requiredToken the only token to offer, even if the account does not hold it
  */
 export function useAmountForm(
   kind: SpendKind,
   entered: AmountEntry,
   onChange: (entry: AmountEntry) => void,
-  requested?: bigint,
+  requiredToken?: bigint,
 ): AmountForm {
   const session = useSession();
   const { network } = session;
   const { balances } = useAccount().view.value;
-  const tokens = network.tokens
-    .filter(({ id }) => [0n, requested, entered.tokenId].includes(id) || (balances.get(id)?.total ?? 0n) > 0n)
-    .map(({ id }) => tokenOf(network, id));
+  const tokenIds = listTokenIds(network.tokens, balances, entered.tokenId, requiredToken);
+  const tokens = tokenIds.map((id) => tokenOf(network, id));
   const tokenId = entered.tokenId ?? chooseToken(tokens, balances);
   const funds = useFunds(kind, tokenId);
 
@@ -68,18 +73,19 @@ export function useAmountForm(
 }
 
 /**
- * Returns the account's funds for a spend. The limits are estimates until the network responds. The fee is requested when
- * the user opens the form or selects a token. A new balance causes no request, which would show that a payment arrived.
+ * Returns the account's funds for a spend. The limits are estimates until the network responds. All fees are requested when
+ * the user opens the form. A new balance causes no request, which would show that a payment arrived.
  */
 export function useFunds(kind: SpendKind, tokenId: bigint): Funds {
   const { wallet, view } = useAccount();
   const { balances, syncStatus, blockIndex } = view.value;
   const { total = 0n, spendable = 0n, unverified = 0n } = balances.get(tokenId) ?? {};
-  const conditions = useResult(
-    () => wallet[INTERNALS].fetchConditions(tokenId),
-    [wallet, tokenId],
+  const allConditions = useResult(
+    () => fetchAllConditions(wallet),
+    [wallet],
     [syncStatus.state === "offline"],
   );
+  const conditions = allConditions?.get(tokenId);
   const limits = useResult(
     async () => conditions && computeLimits(wallet, kind, tokenId, conditions),
     [conditions, spendable],
@@ -89,7 +95,7 @@ export function useFunds(kind: SpendKind, tokenId: bigint): Funds {
   const isKnown = blockIndex !== undefined && (kind !== "unsigned" || unverified === 0n);
   return {
     token: tokenOf(useSession().network, tokenId),
-    limits: limits ?? estimateLimits(kind, { value: spendable, tokenId }, conditions?.fee),
+    limits: limits ?? estimateLimits(kind, { value: spendable, tokenId }, findKnownFee(wallet, tokenId)),
     balance: isKnown ? { total, spendable } : undefined,
     areHidden: useHiddenAmounts().areHidden,
   };

@@ -69,6 +69,12 @@ export class WalletInternals {
     return this.#core.pipeline.planner.readConditions(tokenId);
   }
 
+  /** Works like `fetchConditions`, but returns the conditions of every token that has a fee, by token id. */
+  async fetchAllConditions(): Promise<ReadonlyMap<bigint, Conditions>> {
+    const { minimumFees, txOutCount } = await this.#core.pipeline.planner.readNetworkState();
+    return new Map([...minimumFees].map(([tokenId, fee]) => [tokenId, { fee, txOutCount }]));
+  }
+
   /** Returns the result of `maxSpendable` for the synced outputs, without using the network. */
   async computeMaxSpendable(tokenId: bigint, conditions: Conditions): Promise<MaxSpendable> {
     this.#core.requireVerified(tokenId);

@@ -262,9 +262,15 @@ export class Planner {
    * @throws SdkError `UnknownToken`, and any error from `stateForRings`.
    */
   async readConditions(tokenId: bigint): Promise<Conditions> {
+    const network = await this.readNetworkState();
+    return { fee: minimumFeeOf(network, tokenId), txOutCount: network.txOutCount };
+  }
+
+  /** Requests the network's fees and size, without syncing. Throws the same errors as `stateForRings`. */
+  async readNetworkState(): Promise<NetworkState> {
     const network = await stateForRings(this.#options.network, this.#options.ledger.owned.blockCount);
     this.consensusHeight = network.blockCount;
-    return { fee: minimumFeeOf(network, tokenId), txOutCount: network.txOutCount };
+    return network;
   }
 
   /** Starts the network reads for an intent. Call it before the sync, and use the result after it. */
