@@ -45,6 +45,17 @@ export class PayFlow {
     this.#draft.value = { payee, tokenId, typed, note: payee.asked?.note ?? "", redemption: "" };
   }
 
+  /** Returns the draft if it is for the same address or request as `payee`. */
+  findDraft({ code, address, asked }: Payee): Draft | undefined {
+    const draft = this.#draft.peek();
+    const isSameAddress = draft?.payee.address === address && (draft.payee.asked ?? asked) === undefined;
+    return isSameAddress || draft?.payee.code === code ? draft : undefined;
+  }
+
+  discardDraft(): void {
+    this.#draft.value = undefined;
+  }
+
   change(change: Partial<Draft>): void {
     if (this.#draft.value !== undefined) this.#draft.value = { ...this.#draft.value, ...change };
   }

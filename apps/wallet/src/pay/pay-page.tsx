@@ -8,7 +8,7 @@ import {
   Waiting,
   wentBackTo,
 } from "@mobilecoin-ts/ui";
-import { useEffect } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
 import { codesIn, keepLinkTerms } from "../codes/codes-in.ts";
 import { claimPath } from "../codes/gift-link.ts";
 import { offerPath } from "../codes/offer-text.ts";
@@ -42,6 +42,10 @@ export function PayPage() {
   const flow = usePayFlow();
   const { isWatched, isLedgerDevice } = useAccount();
   const [, step, id = ""] = route.value.parts;
+  useMemo(() => {
+    // Opening Send from another page starts a new payment. Returning with Back continues the last one.
+    if (step === undefined && !currentVisit.peek().isReturn) flow.discardDraft();
+  }, [flow]);
   if (step === "status") return <StatusPage key={id} id={id} returnUrl={readReturnUrl(route.value)} />;
   if (isConfirmedLink.value) return null;
   if (isWatched && !isLedgerDevice) return <ViewOnlyPage />;
@@ -60,7 +64,7 @@ export function PayPage() {
 }
 
 function burn(flow: PayFlow): void {
-  flow.begin(BURN);
+  if (flow.findDraft(BURN) === undefined) flow.begin(BURN);
   go("/pay/amount");
 }
 
@@ -106,19 +110,24 @@ function Start({ flow }: { readonly flow: PayFlow }) {
     // If the link's code is invalid, the user may choose an unrelated recipient.
     const link = query.get("code") ?? "";
     const isLinked = codesIn(link).some((found) => keepLinkTerms(found, link) === code);
-    const returnUrl = isLinked ? readReturnUrl(route.value) : undefined;
-    flow.begin(payee, typed);
+    const kept = text === undefined ? flow.findDraft(payee) : undefined;
+    const returnUrl = isLinked ? readReturnUrl(route.value) : kept?.returnUrl;
+    if (kept === undefined) flow.begin(payee, typed);
     flow.change({ returnUrl });
 
-    const isDirect = amount !== undefined && (fogHost === undefined || canReachFog(network, fogHost));
+    const isChanged = kept !== undefined && (kept.typed !== typed || kept.isMax || kept.fiat?.isEdited);
+    const isDirect =
+      amount !== undefined && !isChanged && (fogHost === undefined || canReachFog(network, fogHost));
     if (isDirect) flow.review(amount, { isDirect });
     const keptCode = isLinked || asked !== undefined ? code : undefined;
     go(formatStep(isDirect ? "/pay/check" : "/pay/amount", keptCode, returnUrl), { replace });
   };
+  const chosen = flow.draft.peek()?.payee;
   return (
     <RecipientPage
       key={`${parts.length} ${text}`}
       text={text}
+      chosenCode={text === undefined && !chosen?.isBurn ? chosen?.code : undefined}
       onPayee={begin}
       onGift={(code) => go(claimPath(code), { replace })}
       onOffer={(bytes) => void offerPath(bytes).then((path) => go(path, { replace }))}

@@ -17,6 +17,8 @@ import "./recipient-field.css";
 export interface RecipientFieldProps {
   /** The initial text, for example from a link. */
   readonly text?: string | undefined;
+  /** The recipient of the payment that the user came back from. The field shows it, and waits for Continue. */
+  readonly chosenCode?: string | undefined;
   /** Called with the recipient. `typed` is the requested amount, if any. */
   readonly onPayee: (payee: Payee, typed: string) => void;
   readonly onGift: (code: string) => void;
@@ -24,19 +26,25 @@ export interface RecipientFieldProps {
 }
 
 /** Accepts a recipient in any supported form and shows how the input was interpreted. */
-export function RecipientField({ text: initialText = "", onPayee, onGift, onOffer }: RecipientFieldProps) {
+export function RecipientField(props: RecipientFieldProps) {
+  const { chosenCode, onPayee, onGift, onOffer } = props;
   const { people, network } = useSession();
   const { wallet, view } = useAccount();
   const { history } = view.value;
-  const [text, setText] = useState(initialText);
+  const [{ text, isWaiting }, setEntry] = useState({
+    text: chosenCode ?? props.text ?? "",
+    isWaiting: chosenCode !== undefined,
+  });
+  const setText = (entered: string) => setEntry({ text: entered, isWaiting: false });
   const [isScanning, setScanning] = useState(false);
   const [problem, setProblem] = useState<string>();
   const [isDragOver, setDragOver] = useState(false);
   const [name, setName] = useState<string>();
-  const isSearch = text.trim() !== "";
-  const contacts = contactsNamed(text, recentFirst(people.all.value, history));
-  const accounts = contactsNamed(text, useOtherAccounts());
-  const testRecipients = contactsNamed(text, listTestRecipients(network));
+  const search = isWaiting ? "" : text;
+  const isSearch = search.trim() !== "";
+  const contacts = contactsNamed(search, recentFirst(people.all.value, history));
+  const accounts = contactsNamed(search, useOtherAccounts());
+  const testRecipients = contactsNamed(search, listTestRecipients(network));
   const firstMatch = contacts[0] ?? accounts[0] ?? testRecipients[0];
 
   const handleInput = (input: Understood) => {
@@ -55,6 +63,7 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
     );
   };
   useEffect(() => {
+    if (isWaiting) return;
     let isCurrent = true;
     understand(text, wallet, []).then(
       (input) => isCurrent && handleInput(input),
@@ -63,7 +72,7 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
     return () => {
       isCurrent = false;
     };
-  }, [text]);
+  }, [text, isWaiting]);
 
   const readFile = async (file: File) => {
     // Codes can also be saved in text files.
@@ -109,11 +118,18 @@ export function RecipientField({ text: initialText = "", onPayee, onGift, onOffe
         spellcheck={false}
         autoFocus={matchMedia("(hover: hover)").matches}
         onKeyDown={({ key }) => {
-          if (key === "Enter" && isSearch && firstMatch !== undefined) setText(firstMatch.code);
+          if (key !== "Enter") return;
+          if (isWaiting) setText(text);
+          else if (isSearch && firstMatch !== undefined) setText(firstMatch.code);
         }}
         onPaste={(event) => handleTransfer(event, event.clipboardData)}
         suffix={<Button kind="quiet" icon="scan" label={messages.scan} onClick={() => setScanning(true)} />}
       />
+      {isWaiting && (
+        <Button kind="main" full onClick={() => setText(text)}>
+          {messages.continue}
+        </Button>
+      )}
       {problem === undefined && (
         <RecipientList
           {...{ contacts, accounts, testRecipients, isSearch }}

@@ -120,6 +120,8 @@ export const stories = {
     recipient("", {
       people: [alice!, { ...alice!, id: "p9", code: SAMPLE_CODE.slice(4, -4), isVerified: false }],
     }),
+  "pay/recipient-chosen": () =>
+    inSession(<RecipientPage chosenCode={toAlice.code} onPayee={noop} onGift={noop} onOffer={noop} />),
   "pay/recipient-search": () => recipient("wolf"),
   "pay/recipient-no-match": () => recipient("Zacharias"),
   "pay/recipient-first": () => recipient("", { people: [], view: emptyView }),
