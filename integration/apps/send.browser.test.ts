@@ -120,6 +120,71 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     expect(await amount.inputValue()).toBe("5");
   });
 
+  test("merges small outputs for a swap, keeps each form's input after Back, and funds a gift with Max", async () => {
+    await using makerVisitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const maker = await WalletPage.open(chromiumDriver(await makerVisitor.newPage()), apps.wallet);
+    await maker.create();
+    const fund = (to: string, amount: bigint, tokenId: bigint) =>
+      commandDevnet(apps.dataDir, { command: "pay", to, amount, tokenId });
+    await fund(await maker.address(), 7_000_000n, 1n);
+
+    await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
+    const page = await visitor.newPage();
+    const button = (name: string) => page.getByRole("button", { name, exact: true });
+    const field = (name: string) => page.getByRole("textbox", { name, exact: true });
+    const mergePage = page.getByRole("heading", { name: "Merge funds first" });
+    const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
+    await wallet.create();
+    const address = await wallet.address();
+    for (let count = 0; count < 18; count++) await fund(address, 10n ** 12n, 0n);
+    await wallet.home("18 MOB", ({ balances }) => balances.MOB === "18");
+
+    await wallet.reviewGift("2");
+    await page.goBack();
+    await page.getByRole("dialog").waitFor({ state: "hidden" });
+    expect(await field("Amount").inputValue()).toBe("2");
+
+    const expectBackToKeep = async (name: string, text: string) => {
+      await typeInto(field(name), text);
+      for (const goBack of [() => page.getByRole("link", { name: "Back" }).click(), () => page.goBack()]) {
+        await button("Review").click();
+        await mergePage.waitFor();
+        await goBack();
+        expect(await field(name).inputValue()).toBe(text);
+      }
+    };
+    await expectBackToKeep("Amount", "17.5");
+    await wallet.go("/pay/swap/new");
+    await typeInto(field("You receive"), "3");
+    await expectBackToKeep("You give", "17.5");
+
+    await wallet.go(await maker.createOffer("2", "17.5"));
+    await button("Review").click();
+    await mergePage.waitFor();
+    await page.goBack();
+    await button("Review").click();
+    await button("Merge funds").click();
+    await wallet.waitForReview();
+    await wallet.confirm();
+    await wallet.waitForStatus("confirmed");
+    await wallet.home("the swap", ({ balances }) => balances.eUSD === "1.998976");
+    await maker.home("the swap", ({ balances }) => balances.MOB === "17.5");
+
+    await wallet.go("/gifts/new");
+    const token = page.getByRole("combobox", { name: "Token" });
+    await token.selectOption("eUSD");
+    await button("Max").click();
+    expect(await field("Amount").inputValue()).toBe("1.997952");
+    await token.selectOption("MOB");
+    await wallet.submitForReview();
+    await wallet.confirm();
+    const { link } = await wallet.shareGift();
+    await wallet.home("no MOB", ({ balances }) => (balances.MOB ?? "0") === "0");
+    await (await maker.reviewClaim(link))?.();
+    // The merge, the gift and the claim each cost 0.0004 MOB.
+    await maker.home("the gift", ({ balances }) => balances.MOB === "17.9988");
+  });
+
   test("sends a fiat amount to another of the user's accounts, behind the password threshold, and cancels a payment", async () => {
     using proxy = await startBlockingProxy();
     await using visitor = await apps.newVisitor({ serviceWorkers: "block", proxy: { server: proxy.url } });
@@ -152,6 +217,26 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await typeInto(amount, "100.");
     await page.getByText("Not enough left for the network fee").waitFor();
     expect(await button("Continue").isDisabled()).toBe(true);
+
+    const to = page.getByRole("textbox", { name: "To", exact: true });
+    const note = page.getByRole("textbox", { name: /^Note/ });
+    const ownAccount = page.getByRole("region", { name: "Your accounts" }).getByRole("button");
+    await typeInto(note, "Rent");
+    for (const [back, forward] of [
+      [() => page.getByRole("link", { name: "Back" }).click(), button("Continue")],
+      [() => page.goBack(), ownAccount],
+    ] as const) {
+      await back();
+      expect(await to.inputValue()).toBe(address);
+      await forward.click();
+      expect([await amount.inputValue(), await note.inputValue()]).toEqual(["100.", "Rent"]);
+    }
+    await wallet.home("100 MOB", ({ balances }) => balances.MOB === "100");
+    await wallet.go("/pay");
+    expect(await to.inputValue()).toBe("");
+    await ownAccount.click();
+    expect([await amount.inputValue(), await note.inputValue()]).toEqual(["", ""]);
+
     await button("Max").click();
     await expect.poll(() => amount.inputValue()).toBe("99.9996");
 
@@ -171,6 +256,10 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
 
     await button("Continue").click();
     await button("Hold to send 20 MOB").waitFor();
+    await page.goBack();
+    await button("Enter in MOB").waitFor();
+    expect(await amount.inputValue()).toBe("5");
+    await wallet.submitForReview();
     await button("Show all").click();
     await expect.poll(() => page.locator(".payee-address code").textContent()).toBe(address);
     await wallet.confirm();
