@@ -36,8 +36,8 @@ describe.skipIf(chromiumPath === undefined)("a devnet whose Fog service requires
   test("works with the command line, through its data directory and through its URL", async () => {
     const local = ["--data-dir", apps.dataDir];
     const remote = ["--data-dir", `${apps.dataDir}-remote`, "--network", new URL(apps.wallet).origin];
-    for (const flags of [local, remote]) {
-      const payment = ["send", "--from", "fog-0", "--to", "fog-1", "--amount", "1"];
+    for (const [i, flags] of [local, remote].entries()) {
+      const payment = ["send", "--from", "fog-0", "--to", "fog-1", "--amount", `${i + 1}`];
       expect(await mobilecoin([...payment, ...flags])).toMatchObject({
         status: 0,
         err: expect.stringMatching(/^note: if this command is interrupted.*\n$/),

@@ -116,7 +116,7 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     await expect.poll(() => amount.inputValue()).toBe("99.9996");
     await typeInto(amount, "5");
     await token.selectOption("eUSD");
-    await page.getByText(/7\seUSD/).waitFor();
+    await page.getByText(/6\.998976\seUSD available/).waitFor();
     expect(await amount.inputValue()).toBe("5");
   });
 
@@ -342,7 +342,8 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     const returnLink = page.getByRole("link", { name: "Return to shop.invalid" });
 
     // Without funds, it opens on the amount page. This visit stays in the history.
-    await wallet.go(`/pay?code=mob:///b58/${code}&${back}`);
+    const link = encodeURIComponent(`mob:///b58/${code}?total=${request.value}`);
+    await wallet.go(`/pay?code=${link}&${back}`);
     await returnLink.waitFor();
     expect(page.url()).toContain("#/pay/amount?");
     await wallet.getTestFunds();
