@@ -43,6 +43,8 @@ describe("an address that would not be paid", () => {
       `address;amount;refund address;${heading}\nANN;5;BEN;7`,
     ]),
     "address;amount;;Refunds;\nANN;5;;BEN;7",
+    "address;amount;return address;name;bonus\nANN;5;BEN;Ben;7 MOB",
+    "name;address;amount;return address;first name;last name;owed\nAnn;ANN;5;BEN;Ben;Lee;7",
     "address;amount;;wallet;sum\nANN;5;;ANN;7",
     "address;amount;;total;who;refund address\nANN;5;;7;Ben;BEN",
     "sender;who;tip;;address;amount\nBEN;Ben;$7;;ANN;5",

@@ -20,6 +20,8 @@ const NON_RECIPIENT_HEADINGS = new RegExp(
 const NON_AMOUNT_HEADINGS =
   /(?:(?:\b|_|employee|staff|user|customer|order)(?:id|no|ref|reference|invoice|order|year|month|week|period|hours|days|quantity|qty|count|zip)|#|nr|number|nummer|date|datum|time|timestamp|phone|code)\.?$/i;
 
+const NAME_HEADINGS = /name|nom|who|user|recipient|payee|employee|member/i;
+
 /** Checks the rows up to and including the header. @throws CliError that names each one with an address. */
 export function rejectAddressesAbove(title: readonly TableRow[], header: TableRow): void {
   rejectProblems(
@@ -61,7 +63,8 @@ export function rejectAddressesBeside(
 
 /**
  * Returns a function that lists the columns in which a number would be the amount for another column's address: the next
- * column, those of a table that an empty column separates from the list, and those with a heading such as `refund amount`.
+ * column that is not a name, those of a table that an empty column separates from the list, and those with a heading such as
+ * `refund amount`.
  */
 function createAmountFinder(
   headings: readonly string[],
@@ -87,7 +90,7 @@ function createAmountFinder(
   return (column) => {
     const table = tables.get(column);
     const isSeparate = table !== tables.get(address) && table !== tables.get(amount);
-    const next = columns.find((index) => index > column);
+    const next = columns.find((index) => index > column && !NAME_HEADINGS.test(headings[index] ?? ""));
     return candidates.filter(
       (index) =>
         index === next ||

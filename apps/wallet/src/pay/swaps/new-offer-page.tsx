@@ -25,6 +25,9 @@ import { messages as payMessages } from "../messages.ts";
 import { messages } from "./messages.ts";
 import { checkMinFill } from "./min-fill.ts";
 
+/** Scrolls a field that has just appeared into view. On a phone, the tab bar would cover its message. */
+const reveal = (field: HTMLElement | null) => field?.scrollIntoView({ block: "center" });
+
 /** The available offer lifetimes, in blocks. */
 const LIFETIMES = { short: 50n, medium: 1_000n, long: 10_000n } as const;
 type Lifetime = keyof typeof LIFETIMES;
@@ -106,13 +109,15 @@ export function NewOfferPage() {
           {messages.allowPartial}
         </Switch>
         {minimum !== undefined && (
-          <AmountField
-            label={messages.minimum}
-            typed={minimum}
-            token={giveToken}
-            onInput={setMinimum}
-            error={minFillError}
-          />
+          <div ref={reveal}>
+            <AmountField
+              label={messages.minimum}
+              typed={minimum}
+              token={giveToken}
+              onInput={setMinimum}
+              error={minFillError}
+            />
+          </div>
         )}
         <Button type="submit" kind="main" full disabled={!isReady}>
           {messages.review}
