@@ -1,3 +1,10 @@
+export {
+  type BlockContents,
+  fingerprintChain,
+  fitsResponse,
+  MAX_CONTENTS,
+  signBlockContents,
+} from "./block-contents.ts";
 export { createDevelopmentReportSigner, type ReportSigner } from "./development-report-signer.ts";
 export { type EncryptedTxOutRecord, encryptedTxOutRecordCodec } from "./encrypted-record.ts";
 export { FogError, type FogErrorCode } from "./error.ts";

@@ -6,6 +6,7 @@ export {
   outputQuery,
   viewQuery,
 } from "./connect-fog.ts";
+export { ContentsVerifier, type FollowedBlock, type HeldResponse } from "./contents-verifier.ts";
 export type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 export {
   balancesOf,

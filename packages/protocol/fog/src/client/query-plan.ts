@@ -29,11 +29,17 @@ export class QueryPlan {
   readonly #queried = new Set<UserRng>();
   readonly #minCount: number;
   readonly #initialCount: number;
+  readonly #followedCount: number;
   /** The number of search keys in all initial queries, or in the last follow-up query. */
   #size = 0;
 
-  /** @param expectedRecords The number of records that one user can have without causing a follow-up query. */
-  constructor(startBlock: bigint, endBlock: bigint, expectedRecords = 0) {
+  /**
+   * @param expectedRecords The number of records that one user can have without causing a follow-up query.
+   * @param followedCount The number of these blocks that the wallet has scanned instead of querying. Each adds one key per
+   * user, so that one record in every block causes no follow-up query either.
+   */
+  constructor(startBlock: bigint, endBlock: bigint, expectedRecords: number, followedCount: number) {
+    this.#followedCount = followedCount;
     // Only a key without a record shows that a search is complete.
     this.#minCount = Math.min(Math.max(MIN_SEARCH_KEYS, expectedRecords + 1), CATCH_UP.searchKeys);
     const isCatchUp = startBlock === 0n || endBlock - startBlock > CATCH_UP.blocks;
@@ -47,12 +53,15 @@ export class QueryPlan {
   }
 
   #initial(users: readonly UserRng[]): readonly Share[] {
-    const group = users.slice(0, Math.floor(MAX_SEARCH_KEYS / this.#minCount));
-    const count = Math.min(this.#initialCount, Math.floor(MAX_SEARCH_KEYS / group.length));
+    const extra = this.#followedCount;
+    const group = users.slice(0, Math.floor(MAX_SEARCH_KEYS / (this.#minCount + extra)));
+    const count = Math.min(this.#initialCount, Math.floor(MAX_SEARCH_KEYS / group.length) - extra);
     for (const user of group) this.#queried.add(user);
     const shares = group.map((user) => ({
       user,
-      count: user.subaddressIndex === CHANGE_SUBADDRESS ? Math.min(count, CATCH_UP.changeSearchKeys) : count,
+      count:
+        extra +
+        (user.subaddressIndex === CHANGE_SUBADDRESS ? Math.min(count, CATCH_UP.changeSearchKeys) : count),
     }));
     for (const share of shares) this.#size += share.count;
     return shares;

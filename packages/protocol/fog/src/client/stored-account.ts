@@ -68,6 +68,7 @@ const searchCodec: Codec<SearchState> = message("Search", {
   missedBlocks: f.repeated(4, blockRangeCodec),
   invocations: f.repeated(5, invocationCodec),
   recordGaps: f.repeated(6, blockRangeCodec),
+  followed: f.message(7, blockRangeCodec, { optional: true }),
 });
 
 const spendingCodec: Codec<Spending> = message("Spending", {

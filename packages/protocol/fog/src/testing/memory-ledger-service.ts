@@ -1,11 +1,14 @@
 import { fromBinary } from "@bufbuild/protobuf";
 import { createRouterTransport } from "@connectrpc/connect";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { MerkleTree } from "@mobilecoin-ts/ledger";
 import { membershipProofCodec, type TxOut, txOutCodec, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
 import { TxOutSchema } from "@mobilecoin-ts/wire/gen/external_pb";
 import { FogBlockAPI, FogUntrustedTxOutApi, TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
+import { fingerprintChain, fitsResponse, signBlockContents } from "../block-contents.ts";
+import type { HeldResponse } from "../client/contents-verifier.ts";
 import { LedgerClient, type LedgerClientOptions } from "../client/ledger-client.ts";
+import type { ReportSigner } from "../development-report-signer.ts";
 import {
   checkKeyImagesRequestCodec,
   checkKeyImagesResponseCodec,
@@ -20,6 +23,7 @@ export class MemoryLedgerService {
   readonly #blocks: {
     readonly firstTxOutIndex: bigint;
     readonly outputs: readonly TxOut[];
+    readonly keyImages: readonly Uint8Array[];
     readonly timestamp: bigint;
   }[] = [];
   readonly #txOuts: TxOut[] = [];
@@ -64,7 +68,7 @@ export class MemoryLedgerService {
 
   append(outputs: readonly TxOut[], keyImages: readonly Uint8Array[] = [], timestamp = NO_TIMESTAMP): void {
     const blockIndex = BigInt(this.#blocks.length);
-    this.#blocks.push({ firstTxOutIndex: BigInt(this.#txOuts.length), outputs, timestamp });
+    this.#blocks.push({ firstTxOutIndex: BigInt(this.#txOuts.length), outputs, keyImages, timestamp });
     for (const keyImage of keyImages) this.#spent.set(bytesToHex(keyImage), blockIndex);
     for (const txOut of outputs) {
       const publicKey = bytesToHex(txOut.publicKey);
@@ -72,6 +76,36 @@ export class MemoryLedgerService {
       this.#txOuts.push(txOut);
       this.#tree.push(txOutMerkleLeaf(txOut));
     }
+  }
+
+  /** Returns the response of a server with the report key to a held request, as of now. */
+  announce(
+    request: { readonly blockCount: bigint; readonly knownChain?: Uint8Array },
+    chainId: string,
+    { chain, privateKey }: ReportSigner,
+  ): HeldResponse {
+    const start = request.blockCount;
+    const signed = this.#blocks
+      .slice(Number(start))
+      .map(({ firstTxOutIndex, outputs, keyImages, timestamp }, i) => {
+        const contents = {
+          cumulativeTxOutCount: firstTxOutIndex + BigInt(outputs.length),
+          txOuts: outputs.map((txOut) => txOutCodec.encode(txOut)),
+          keyImages,
+          timestamp,
+          spendTimestamp: NO_TIMESTAMP,
+        };
+        return signBlockContents({ chainId, index: start + BigInt(i) }, contents, privateKey);
+      });
+    const blocks = fitsResponse(signed) ? signed : [];
+    const isChainKnown =
+      request.knownChain !== undefined && equalBytes(request.knownChain, fingerprintChain(chain));
+    return {
+      blockCount: BigInt(this.#blocks.length),
+      hasContents: true,
+      blocks,
+      chain: blocks.length === 0 || isChainKnown ? [] : chain,
+    };
   }
 
   #heights() {

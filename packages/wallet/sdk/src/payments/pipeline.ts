@@ -1,9 +1,9 @@
 import { abortable } from "@mobilecoin-ts/runtime";
-import type { SyncOptions } from "../account/account-source.ts";
 import { SdkError } from "../error.ts";
 import { isUntrusted } from "../network/untrusted-enclave.ts";
 import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
+import type { LedgerSyncOptions } from "../sync/account-sync.ts";
 import { findCallRecord } from "./calls/call-records.ts";
 import { RepeatGuard } from "./calls/repeat-guard.ts";
 import { runStoppable } from "./calls/stoppable-call.ts";
@@ -95,7 +95,7 @@ export class Pipeline {
     const { account, network, sync, records, tombstoneDistance = TOMBSTONE_DISTANCE } = options;
     this.#options = options;
     const journal = new Journal(account, records);
-    const ledger = new LedgerReader(sync.source, network, options.clock);
+    const ledger = new LedgerReader(sync.source, network, options.clock, options.blocks);
     const reservations = new Reservations(journal, ledger.owned, options.softReservations === true);
     const mergeLeases = new MergeLeases(records);
     const planner = new Planner({ ...options, ledger, reservations, mergeLeases, tombstoneDistance });
@@ -130,7 +130,7 @@ export class Pipeline {
   }
 
   /** Syncs the account, then updates its open payments from the ledger. */
-  async sync(options: SyncOptions = {}): Promise<void> {
+  async sync(options: LedgerSyncOptions = {}): Promise<void> {
     await this.#options.sync.sync(options);
     await this.settler.settleAll((id) => this.tracker.find(id)?.canRebuild === true);
     await abortable(this.tracker.leases.expire(), options.signal);

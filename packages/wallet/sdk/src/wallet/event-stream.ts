@@ -1,5 +1,5 @@
 import { pause } from "@mobilecoin-ts/runtime";
-import type { SyncOptions } from "../account/account-source.ts";
+import type { LedgerSyncOptions } from "../sync/account-sync.ts";
 import { type AppActivity, followVisibility, pageVisibility } from "../sync/schedule/app-activity.ts";
 import { type ScheduledWallet, SyncScheduler } from "../sync/schedule/sync-scheduler.ts";
 import type { BackgroundSync } from "./background-sync.ts";
@@ -16,9 +16,9 @@ export interface EventOptions {
   readonly pollInterval?: number;
   /** @internal Replaces the page's visibility in the default schedule. */
   readonly activity?: AppActivity;
-  /** @internal Runs each sync of the default schedule, for a caller that needs its result. It must not throw. */
+  /** @internal Runs each query of the default schedule, for a caller that needs its result. It must not throw. */
   readonly runSync?: () => Promise<void>;
-  /** @internal See `ScheduledWallet.onIdle`. */
+  /** @internal See `ScheduledWallet.onIdle`. It also runs after the wallet has followed blocks without `runSync`. */
   readonly onIdle?: (isCurrent: boolean) => void | Promise<void>;
 }
 
@@ -31,7 +31,7 @@ export interface EventSource extends Pick<ScheduledWallet, "clock" | "blocks" | 
   readonly slowHeightChecks: () => (() => void) | undefined;
   /** A signal that aborts when the wallet closes. */
   readonly closing: AbortSignal;
-  readonly sync: (options: SyncOptions) => Promise<void>;
+  readonly sync: (options: LedgerSyncOptions) => Promise<void>;
   /** Returns the event that a new listener receives first, if there is one. */
   readonly firstEvent: () => WalletEvent | undefined;
 }
@@ -82,10 +82,14 @@ async function keepSynced(source: EventSource, options: EventOptions, stop: Abor
     await source.refresh();
     await options.onIdle?.(isCurrent);
   };
+  const follow = async () => {
+    await source.sync({ signal: stop, follows: true }).catch(report);
+    await options.onIdle?.(source.readSyncedCount() !== undefined);
+  };
   const page = followVisibility(pageVisibility);
   const restoreHeightChecks = source.slowHeightChecks();
   try {
-    const wallet = { ...source, sync: options.runSync ?? sync, onIdle };
+    const wallet = { ...source, sync: options.runSync ?? sync, follow, onIdle };
     await new SyncScheduler(wallet, options.activity ?? page.activity, stop).run();
   } finally {
     restoreHeightChecks?.();

@@ -7,6 +7,7 @@ import type { LockTerms } from "../../account/outputs/lock-output.ts";
 import type { OwnedOutputs } from "../../account/state/owned-outputs.ts";
 import type { SdkError } from "../../error.ts";
 import { type BlockRange, NO_BLOCKS } from "../../network/block-range.ts";
+import type { BlockWatcher } from "../../network/block-watcher.ts";
 import { missingBlock } from "../../network/call-failure.ts";
 import type { PaymentAccess } from "../../network/ledger-access.ts";
 import { OutputLookup } from "../../network/output-lookup.ts";
@@ -56,10 +57,17 @@ export class LedgerReader {
   readonly lookup: OutputLookup;
   readonly #source: AccountSource;
   readonly #network: PaymentAccess;
+  readonly #announced: BlockWatcher | undefined;
   readonly #blocks = new LruMap<IndexedBlock>(CACHED_BLOCKS);
   readonly #downloads: SlowDownloads<BlockOutputs | undefined> | undefined;
 
-  constructor(source: AccountSource, network: PaymentAccess, clock: Clock = systemClock) {
+  constructor(
+    source: AccountSource,
+    network: PaymentAccess,
+    clock: Clock = systemClock,
+    announced?: BlockWatcher,
+  ) {
+    this.#announced = announced;
     this.lookup = new OutputLookup(network);
     this.#source = source;
     this.#network = network;
@@ -79,6 +87,7 @@ export class LedgerReader {
   inconsistent(blockIndex: BlockIndex): SdkError {
     this.#blocks.take(String(blockIndex));
     this.#downloads?.forget(blockIndex);
+    this.#announced?.forgetBlock(blockIndex);
     return missingBlock(this.isRemote ? "FogUnavailable" : "NodeUnavailable", blockIndex);
   }
 
@@ -112,7 +121,7 @@ export class LedgerReader {
     return (await this.#network.networkState()).minimumFees.get(tokenId) ?? 0n;
   }
 
-  /** Reads a block. If the wallet uses Fog, the server learns which block was requested. */
+  /** Reads a block. Unless Fog has recently announced it with its contents, Fog learns which block was requested. */
   async contentsOf(blockIndex: BlockIndex): Promise<BlockContents> {
     const block = await this.#block(blockIndex);
     if (block === undefined) return (publicKey) => this.#fetch(publicKey, blockIndex);
@@ -156,7 +165,9 @@ export class LedgerReader {
     const cached = this.#blocks.get(String(blockIndex));
     if (cached !== undefined) return cached;
     const download = async () => this.#source.readBlock?.(blockIndex);
-    const read = await (this.#downloads?.read(blockIndex, download) ?? download());
+    const read =
+      this.#announced?.findBlock(blockIndex) ??
+      (await (this.#downloads?.read(blockIndex, download) ?? download()));
     if (read === undefined) return undefined;
     const outputs = new Map(read.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
     const block = { firstTxOutIndex: read.firstTxOutIndex, outputs };

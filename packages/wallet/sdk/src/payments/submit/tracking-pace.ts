@@ -57,7 +57,9 @@ export class TrackingPace {
   get #intervalMs(): number {
     const { sync, clock, blocks } = this.#options;
     const { pollInterval, outputs } = sync.source;
-    if (blocks !== undefined && blocks.announced > outputs.blockCount) return pollInterval;
+    // The scheduler follows blocks that have contents. A query would show Fog which of them had the payment.
+    const isAnnounced = blocks !== undefined && blocks.announced > outputs.blockCount;
+    if (isAnnounced && blocks.findContents(outputs.blockCount) === undefined) return pollInterval;
     const longestMs = MAX_SLOWDOWN * pollInterval;
     if (blocks?.isHolding) return longestMs;
     const overdueMs = clock.now() - this.#startedAt - EAGER_MS;

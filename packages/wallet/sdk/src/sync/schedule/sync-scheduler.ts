@@ -25,6 +25,8 @@ export interface ScheduledWallet {
   readonly readSyncedCount: () => BlockCount | undefined;
   /** Syncs, and reports a failure instead of throwing it. */
   readonly sync: () => Promise<void>;
+  /** Works like `sync`, but uses the contents of the announced blocks instead of queries. */
+  readonly follow: () => Promise<void>;
   /** Runs in place of each skipped poll. `isCurrent` is true if held requests show that there is no new block. */
   readonly onIdle: (isCurrent: boolean) => Promise<void>;
 }
@@ -49,7 +51,7 @@ export class SyncScheduler {
 
   /** Syncs until the signal aborts. Throws if one of the app's callbacks fails. */
   async run(): Promise<void> {
-    const { blocks, clock, sync, readSyncedCount } = this.#wallet;
+    const { blocks, clock, sync, follow, readSyncedCount } = this.#wallet;
     const wake = async () => {
       this.#isWoken = true;
       // The request's connection may have died while the app was suspended or offline.
@@ -64,14 +66,18 @@ export class SyncScheduler {
       while (!this.#stop.aborted) {
         // A wake-up during a sync causes another one, because the current sync may have read the ledger already.
         this.#isWoken = false;
-        await this.#untilStopped(sync());
+        const follows = announced !== undefined && this.#hasContents();
+        const startedAt = clock.now();
+        await this.#untilStopped(follows ? follow() : sync());
         const synced = readSyncedCount();
         let isConfirmed = announced === undefined || synced === undefined ? undefined : synced >= announced;
         if (isConfirmed === false && blocks.awaitSilentServices()) isConfirmed = undefined;
         if (synced === undefined || isConfirmed === false) this.#cautiousUntil = clock.now() + CAUTION_MS;
         isRetry = isConfirmed === false && !isRetry;
         if (isConfirmed !== undefined && !isRetry) blocks.recordResult(isConfirmed);
-        announced = await this.#waitUntilDue(synced, isRetry ? REPLICA_LAG_MS : 0);
+        // No request has shown how long a scan took, so the next one must not show it either.
+        const pausedAt = follows && isConfirmed ? startedAt : clock.now();
+        announced = await this.#waitUntilDue(synced, pausedAt, isRetry ? REPLICA_LAG_MS : 0);
       }
     } catch (error) {
       if (!this.#stop.aborted) throw error;
@@ -80,10 +86,19 @@ export class SyncScheduler {
     }
   }
 
+  #hasContents(): boolean {
+    const { blocks, readSyncedCount } = this.#wallet;
+    const synced = readSyncedCount();
+    return synced !== undefined && blocks.findContents(synced) !== undefined;
+  }
+
   /** Waits until the next sync is due. Returns the announced block count if that is the reason. */
-  async #waitUntilDue(synced: BlockCount | undefined, minMs: number): Promise<BlockCount | undefined> {
+  async #waitUntilDue(
+    synced: BlockCount | undefined,
+    startedAt: number,
+    minMs: number,
+  ): Promise<BlockCount | undefined> {
     const { blocks, clock, onIdle, readSyncedCount } = this.#wallet;
-    const startedAt = clock.now();
     // A timer can fire slightly before the clock has advanced by its delay.
     let sleptMs = 0;
     while (!this.#stop.aborted && !this.#isWoken) {
@@ -97,6 +112,8 @@ export class SyncScheduler {
       const isCurrent = holds && !hasBlock && blocks.isHolding;
       const quietMs = isCurrent ? MAX_QUIET_MS : interval;
       const isQuick = hasBlock && clock.now() >= this.#cautiousUntil;
+      // Following needs no queries, and the watcher sets its pace.
+      if (isQuick && minMs === 0 && this.#hasContents()) return blocks.announced;
       const pauseMs = isQuick ? Math.min(interval, ANNOUNCED_INTERVAL_MS) : interval;
       const dueMs = hasBlock ? Math.max(Math.round((1 - this.#credit) * pauseMs), minMs) : quietMs;
       const waitedMs = Math.max(sleptMs, clock.now() - startedAt);
@@ -107,7 +124,8 @@ export class SyncScheduler {
 
       const woken = AbortSignal.any([this.#sleep.signal, blocks.changed]);
       if (sleptMs > 0) await this.#untilStopped(onIdle(isCurrent));
-      const delayMs = Math.min(dueMs - waitedMs, interval, POLL_INTERVAL_MS);
+      const tickMs = Math.min(interval, POLL_INTERVAL_MS);
+      const delayMs = Math.min(dueMs - waitedMs, tickMs - (waitedMs % tickMs));
       await pause(clock, delayMs, woken);
       if (!woken.aborted) sleptMs = waitedMs + delayMs;
     }

@@ -1,0 +1,89 @@
+import { equalBytes } from "@mobilecoin-ts/crypto";
+import { txOutCodec } from "@mobilecoin-ts/transaction";
+import { WireError } from "@mobilecoin-ts/wire";
+import { fingerprintChain, fitsResponse, openBlockContents } from "../block-contents.ts";
+import { FogError } from "../error.ts";
+import { findChainExpiry, verifyReportChain } from "../report-chain.ts";
+import type { BlockOutputs } from "./ledger-client.ts";
+
+/** A block that Fog ledger sent with its announcement, under a valid signature. */
+export interface FollowedBlock extends BlockOutputs {
+  /** 32 bytes each. */
+  readonly keyImages: readonly Uint8Array[];
+  /** See `BlockContents.spendTimestamp`. */
+  readonly spendTimestamp: bigint;
+}
+
+/** The fields of `block_wait.WaitForBlockResponse`. */
+export interface HeldResponse {
+  readonly blockCount: bigint;
+  readonly hasContents: boolean;
+  readonly blocks: readonly Uint8Array[];
+  readonly chain: readonly Uint8Array[];
+}
+
+export interface ContentsVerifierOptions {
+  readonly chainId: string;
+  /** The root key of the account's own Fog service. */
+  readonly authoritySpki: Uint8Array;
+  readonly time?: () => Date;
+}
+
+interface VerifiedChain {
+  readonly fingerprint: Uint8Array;
+  readonly leafPublicKey: Uint8Array;
+  readonly expiresAt: number;
+}
+
+const NO_BYTES = new Uint8Array(0);
+
+/** Verifies the blocks in held responses. Its results do not depend on the account's keys or outputs. */
+export class ContentsVerifier {
+  readonly #options: ContentsVerifierOptions;
+  readonly #time: () => Date;
+  #chain: VerifiedChain | undefined;
+
+  constructor(options: ContentsVerifierOptions) {
+    this.#options = options;
+    this.#time = options.time ?? (() => new Date());
+  }
+
+  /** The fingerprint of the verified certificate chain, or no bytes if there is none. */
+  get knownChain(): Uint8Array {
+    return this.#chain?.fingerprint ?? NO_BYTES;
+  }
+
+  /** Returns all blocks from `start` up to the response's count, or undefined if any of them is missing or invalid. */
+  verify(start: bigint, { blockCount, blocks, chain }: HeldResponse): FollowedBlock[] | undefined {
+    if (blocks.length === 0 || start + BigInt(blocks.length) !== blockCount) return undefined;
+    if (!fitsResponse(blocks)) return undefined;
+    try {
+      const time = this.#time();
+      if (chain.length > 0) this.#chain = this.#verifyChain(chain, time);
+      if (this.#chain === undefined || time.getTime() > this.#chain.expiresAt) return undefined;
+      const { leafPublicKey } = this.#chain;
+      const opened = blocks.map((signed, i) => this.#open(start + BigInt(i), signed, leafPublicKey));
+      return opened.every((block) => block !== undefined) ? opened : undefined;
+    } catch (error) {
+      // The wallet queries the enclaves instead.
+      if (error instanceof FogError || error instanceof WireError) return undefined;
+      throw error;
+    }
+  }
+
+  #verifyChain(chain: readonly Uint8Array[], time: Date): VerifiedChain | undefined {
+    const { leafPublicKey, authoritySpki } = verifyReportChain(chain, time);
+    if (!equalBytes(authoritySpki, this.#options.authoritySpki)) return undefined;
+    return { fingerprint: fingerprintChain(chain), leafPublicKey, expiresAt: findChainExpiry(chain) };
+  }
+
+  #open(index: bigint, signed: Uint8Array, leafPublicKey: Uint8Array): FollowedBlock | undefined {
+    const contents = openBlockContents({ chainId: this.#options.chainId, index }, signed, leafPublicKey);
+    if (contents === undefined) return undefined;
+    const { cumulativeTxOutCount, txOuts, keyImages, timestamp, spendTimestamp } = contents;
+    const firstTxOutIndex = cumulativeTxOutCount - BigInt(txOuts.length);
+    if (firstTxOutIndex < 0n) return undefined;
+    const outputs = txOuts.map((txOut) => txOutCodec.decode(txOut));
+    return { index, firstTxOutIndex, outputs, keyImages, timestamp, spendTimestamp };
+  }
+}
