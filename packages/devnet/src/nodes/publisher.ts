@@ -1,21 +1,10 @@
 import { exportArchive, type LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { pause, systemClock } from "@mobilecoin-ts/runtime";
-
-/**
- * The debounce delay before publishing, in milliseconds. It keeps exports from competing with the nodes for CPU time
- * during a burst of blocks.
- */
-const PAUSE_MS = 200;
-
-/** The maximum delay between the first block of a burst and its publication, in milliseconds. */
-const MAX_PAUSE_MS = 5_000;
 
 /** Publishes a ledger's new blocks to an archive directory, one export at a time. */
 export class Publisher implements AsyncDisposable {
   readonly #store: LedgerStore;
   readonly #directory: string;
   readonly #onError: (error: unknown) => void;
-  readonly #closing = new AbortController();
   #running: Promise<void> | undefined;
   #needsExport = false;
   #hasExported = false;
@@ -26,7 +15,7 @@ export class Publisher implements AsyncDisposable {
     this.#onError = onError;
   }
 
-  /** Schedules an export of the new blocks. */
+  /** Exports the new blocks immediately, or after the export that is running. */
   publish(): void {
     this.#needsExport = true;
     this.#running ??= this.#run();
@@ -34,7 +23,7 @@ export class Publisher implements AsyncDisposable {
 
   async #run(): Promise<void> {
     while (this.#needsExport) {
-      await this.#debounce();
+      this.#needsExport = false;
       try {
         await exportArchive(this.#store, this.#directory, { isContinued: this.#hasExported });
         this.#hasExported = true;
@@ -47,19 +36,8 @@ export class Publisher implements AsyncDisposable {
     this.#running = undefined;
   }
 
-  /** Resolves when blocks stop arriving or the maximum delay has passed. */
-  async #debounce(): Promise<void> {
-    const latest = systemClock.now() + MAX_PAUSE_MS;
-    while (this.#needsExport && systemClock.now() < latest && !this.#closing.signal.aborted) {
-      this.#needsExport = false;
-      await pause(systemClock, PAUSE_MS, this.#closing.signal);
-    }
-    this.#needsExport = false;
-  }
-
   /** Publishes any remaining blocks and stops. */
   async close(): Promise<void> {
-    this.#closing.abort();
     await this.#running;
   }
 
