@@ -9,8 +9,10 @@ import {
   txOutRecordCodec,
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
+import { NO_TIMESTAMP } from "../key-image-messages.ts";
 import { MemoryLedgerService, MemoryView } from "../testing/index.ts";
 import { SEARCH_CODES, viewAnswerCodec } from "../view-messages.ts";
+import type { FollowedBlock } from "./contents-verifier.ts";
 import type { EnclaveCall } from "./enclave-call.ts";
 import { FogAccount } from "./fog-account.ts";
 import { LedgerClient } from "./ledger-client.ts";
@@ -57,6 +59,7 @@ class ObservedFog {
   failing: string | undefined;
   #messages: string[] = [];
   #bytes = 0;
+  #blockCount = 1n;
 
   constructor(stored?: Uint8Array) {
     this.wallet = this.open(stored);
@@ -90,17 +93,33 @@ class ObservedFog {
     });
   }
 
-  append(hits: readonly bigint[], keyImages: readonly Uint8Array[] = []): void {
+  append(hits: readonly bigint[], keyImages: readonly Uint8Array[] = []): FollowedBlock {
     const outputs = this.outputs(hits);
     this.view.append(outputs);
     this.ledger.append(outputs, keyImages);
+    const index = this.#blockCount++;
+    const firstTxOutIndex = (index - 1n) * BigInt(BLOCK_SIZE);
+    return {
+      index,
+      firstTxOutIndex,
+      outputs,
+      keyImages,
+      timestamp: NO_TIMESTAMP,
+      spendTimestamp: NO_TIMESTAMP,
+    };
+  }
+
+  /** Appends a block, and syncs with its contents. */
+  follow(hits: readonly bigint[], keyImages?: readonly Uint8Array[]) {
+    const block = this.append(hits, keyImages);
+    return this.sync(block.index + 1n, [block]);
   }
 
   /** Syncs the wallet, and returns the messages and their total size. */
-  async sync(announced?: bigint) {
+  async sync(announced?: bigint, contents?: readonly FollowedBlock[]) {
     this.#messages = [];
     this.#bytes = 0;
-    await this.wallet.sync({ announced });
+    await this.wallet.sync({ announced, contents });
     return { messages: this.#messages, bytes: this.#bytes };
   }
 
@@ -332,6 +351,134 @@ describe("an observer of announced syncs", () => {
 });
 
 // T12.
+describe("a wallet that follows blocks", () => {
+  /** Returns a wallet that has followed the blocks up to `blockCount`, and all messages since its first sync. */
+  async function followUpTo(blockCount: number, hitsIn: (index: number) => bigint[], stored?: Uint8Array) {
+    const fog = new ObservedFog(stored);
+    await fog.sync();
+    const messages: string[] = [];
+    for (let index = 1; index < blockCount; index++)
+      messages.push(...(await fog.follow(hitsIn(index))).messages);
+    return { fog, messages };
+  }
+  const listServices = (messages: readonly string[]) => messages.map((one) => one.split(" ")[0]).sort();
+
+  test("sends no request until the count reaches a multiple of 32, whatever the wallet's size", async () => {
+    const { fog, messages } = await followUpTo(31, () => [0n], storedWallet(500));
+    expect(messages).toEqual([]);
+    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([31n, 530]);
+    const catchUp = await fog.follow([]);
+    expect(listServices(catchUp.messages)).toEqual(["ledger", "view"]);
+    expect(catchUp.messages).toEqual((await followUpTo(32, () => [])).messages);
+    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([32n, 530]);
+    expect((await fog.follow([])).messages).toEqual([]);
+  });
+
+  test.for<[string, (fog: ObservedFog) => Promise<Sync>]>([
+    ["an idle sync", (fog) => fog.sync()],
+    ["a block without contents", (fog) => fog.sync(fog.append([]).index + 1n)],
+    [
+      "a restart",
+      async (fog) => {
+        fog.wallet = fog.open(fog.wallet.store());
+        expect(fog.wallet.snapshot.blockCount).toBe(12n);
+        fog.append([]);
+        return fog.sync();
+      },
+    ],
+    [
+      "a new subaddress",
+      (fog) => {
+        fog.wallet.searchFor(7n);
+        return fog.sync();
+      },
+    ],
+  ])("does not reveal a payment in every block through %s", async ([, interrupt]) => {
+    const paid = await followUpTo(12, () => [0n]);
+    const unpaid = await followUpTo(12, () => []);
+    expect(await interrupt(paid.fog)).toEqual(await interrupt(unpaid.fog));
+    expect(paid.fog.wallet.snapshot.txOuts).toHaveLength(11);
+  });
+
+  test("does not catch up in an idle sync", async () => {
+    const { fog } = await followUpTo(5, () => [0n]);
+    const { messages, bytes } = await fog.sync();
+    expect([listServices(messages), bytes < 500]).toEqual([["ledger", "view"], true]);
+  });
+
+  test("has the snapshot of a wallet that queries, also after a restart in any block", async () => {
+    const { fog } = await followUpTo(28, () => []);
+    const querying = fog.open();
+    for (let index = 28; index < 36; index++) {
+      const unspent = fog.wallet.snapshot.txOuts.filter(({ spent }) => spent === undefined);
+      await fog.follow(
+        [0n, 0n],
+        unspent.slice(-1).map(({ keyImage }) => keyImage),
+      );
+      const { blockCount, txOuts } = await querying.sync();
+      const restarted = fog.open(fog.wallet.store());
+      for (const snapshot of [fog.wallet.snapshot, restarted.snapshot, await restarted.sync()])
+        expect(snapshot).toMatchObject({ blockCount, txOuts });
+    }
+  });
+
+  test("keeps an output that Fog view never reports", async () => {
+    const { fog } = await followUpTo(31, (index) => (index === 3 ? [1n] : []));
+    await fog.follow([]);
+    expect(fog.wallet.snapshot.txOuts).toHaveLength(1);
+    expect((await fog.open().sync()).txOuts).toHaveLength(0);
+  });
+
+  test("counts a late record only after the next catch-up has checked its key image", async () => {
+    const fog = new ObservedFog();
+    await fog.sync();
+    fog.withholdsRecords = true;
+    fog.append([0n]);
+    await fog.sync();
+    fog.withholdsRecords = false;
+    for (let index = 2; index < 63; index++) await fog.follow([]);
+    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([63n, 0]);
+    await fog.follow([]);
+    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([64n, 1]);
+  });
+
+  test("queries if the contents leave a gap, or if its spends are unchecked", async () => {
+    const { fog } = await followUpTo(3, () => []);
+    fog.append([0n]);
+    expect((await fog.follow([0n])).messages).not.toEqual([]);
+    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([5n, 2]);
+
+    fog.wallet = fog.open(fog.wallet.store());
+    expect((await fog.follow([])).messages).not.toEqual([]);
+  });
+
+  test("gets at most 64 blocks ahead of Fog view", async () => {
+    const { fog } = await followUpTo(1, () => []);
+    fog.view.lose();
+    for (let index = 1; index < 70; index++) await fog.follow([]);
+    expect(fog.wallet.snapshot.blockCount).toBe(65n);
+  });
+
+  test("counts an output once if Fog view later reports its block as missed", async () => {
+    const { fog } = await followUpTo(30, () => []);
+    fog.view.lose();
+    await fog.follow([0n]);
+    fog.view.replace();
+    await fog.follow([0n]);
+    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([32n, 2]);
+  });
+
+  test.for(["view", "ledger"])("loses no block if Fog %s fails in a catch-up", async (service) => {
+    const { fog } = await followUpTo(31, () => []);
+    fog.failing = service;
+    await expect(fog.follow([0n])).rejects.toThrow("unavailable");
+    expect(fog.wallet.snapshot.blockCount).toBe(31n);
+    fog.failing = undefined;
+    await fog.follow([0n]);
+    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([33n, 2]);
+  });
+});
+
 test("no Fog request contains an account key", async () => {
   const fog = new ObservedFog();
   fog.append([0n, 0n]);

@@ -1,9 +1,13 @@
 import { setImmediate } from "node:timers/promises";
 import { Code, ConnectError, createRouterTransport, type HandlerContext } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { FogAccount, LedgerClient, ReportSource } from "@mobilecoin-ts/fog/client";
+import { FogAccount, type HeldResponse, LedgerClient, ReportSource } from "@mobilecoin-ts/fog/client";
 import { systemClock } from "@mobilecoin-ts/runtime";
-import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
+import {
+  FogLedgerWaitAPI,
+  FogViewWaitAPI,
+  type WaitForBlockRequest,
+} from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { SyncOptions } from "../../account/account-source.ts";
 import type { ConnectOptions } from "../../connect/connect-options.ts";
@@ -19,6 +23,9 @@ import { openWallet } from "../../wallet/open-wallet.ts";
 import { WalletCore } from "../../wallet/wallet-core.ts";
 
 type Respond = (blockCount: bigint) => Promise<bigint>;
+
+/** If `send` is set, Fog ledger has the report key, and a proxy passes its responses through that function. */
+type Contents = { send?: (response: HeldResponse) => HeldResponse };
 
 const runningSyncs: Promise<unknown>[] = [];
 
@@ -70,7 +77,10 @@ async function follow(
   const createAccount = () =>
     AccountKey.random(undefined, memory.reports.fogAt("insecure-fog://127.0.0.1:4"));
   const account = createAccount();
-  const fog = { view: 0n, ledger: 0n, requests: 0, held: 0, respond };
+  const contents: Contents = {};
+  const fog = { view: 0n, ledger: 0n, requests: 0, held: 0, respond, contents };
+  /** The time, service and block count of each held request. */
+  const holds: string[] = [];
   const addBlock = (isPaid = true) => {
     memory.fund((isPaid ? account : createAccount()).defaultSubaddress, [1n]);
     if (memory.isHeldBack) return;
@@ -78,14 +88,18 @@ async function follow(
     fog.ledger++;
   };
   const serve = (service: "view" | "ledger") => ({
-    async waitForBlock({ blockCount }: { blockCount: bigint }, { signal }: HandlerContext) {
+    async waitForBlock(request: WaitForBlockRequest, { signal }: HandlerContext) {
+      const { blockCount } = request;
+      holds.push(`${performance.now()} ${service} ${blockCount} ${request.knownChain.length}`);
       fog.requests++;
       if (fog.respond) return { blockCount: await fog.respond(blockCount) };
       fog.held++;
       for (let i = 0; i < 50 && fog[service] <= blockCount && !signal.aborted; i++)
         await systemClock.sleep(500);
       fog.held--;
-      return { blockCount: fog[service] };
+      if (!request.wantsContents || contents.send === undefined) return { blockCount: fog[service] };
+      const response = contents.send(memory.ledgerService.announce(request, "memory", memory.reports.signer));
+      return { ...response, blocks: [...response.blocks], chain: [...response.chain] };
     },
   });
   const transport = ({ kind }: { kind: string }) =>
@@ -141,7 +155,7 @@ async function follow(
       (name) => server.calls.filter((call) => call === name).length,
     );
   };
-  return { wallet, account, memory, server, fog, syncs, problems, addBlock, payInVain, countCalls };
+  return { wallet, account, memory, server, fog, holds, syncs, problems, addBlock, payInVain, countCalls };
 }
 
 test("an idle wallet is quiet, keeps its local updates, and leaves nothing running when it closes", async () => {
@@ -454,6 +468,158 @@ test("a caller's poll interval applies to a stuck payment while the caller waits
   waiting.abort(new Error("left"));
   await expect(confirmed).rejects.toThrow();
   expect(await countCalls(10)).toEqual([2, 2]);
+});
+
+test("a wallet does not poll in the second between two announcements", async () => {
+  const { fog, syncs, addBlock } = await follow();
+  await advance(44.5);
+  syncs.length = 0;
+  addBlock();
+  fog.view--;
+  await advance(0.5);
+  expect(syncs).toEqual([]);
+  fog.view++;
+  await advance(0.5);
+  expect(syncs).toHaveLength(1);
+});
+
+describe("if Fog ledger sends contents", () => {
+  async function followContents(options?: EventOptions) {
+    const following = await follow(undefined, options);
+    following.fog.contents.send = (response) => response;
+    await advance(56);
+    following.server.calls.length = 0;
+    const listFogCalls = () => following.server.calls.filter((name) => name !== "GetLastBlockInfo").sort();
+    return { ...following, listFogCalls };
+  }
+
+  test("a wallet holds one request, and needs neither a query nor Fog view's announcement", async () => {
+    const { wallet, memory, fog, addBlock, listFogCalls } = await followContents();
+    expect(fog.held).toBe(1);
+    memory.isHeldBack = true;
+    addBlock();
+    memory.feed("ledger");
+    fog.ledger++;
+    await advance(1);
+    expect([wallet.snapshot.balance().total, listFogCalls(), fog.held]).toEqual([2n, [], 1]);
+  });
+
+  test("the next request leaves before the scan", async () => {
+    const { holds, addBlock } = await followContents();
+    const { sync } = FogAccount.prototype;
+    let latest: string | undefined;
+    vi.spyOn(FogAccount.prototype, "sync").mockImplementation(function (this: FogAccount, options) {
+      latest = holds.at(-1);
+      return sync.call(this, options);
+    });
+    addBlock();
+    await advance(1);
+    expect(latest).toMatch(/ ledger 2 8$/);
+  });
+
+  test("a paid and an unpaid wallet send equal requests at equal times, however long a block takes to process", async () => {
+    const observe = async (isPaid: boolean) => {
+      let delayMs = 0;
+      const onIdle = async () => {
+        if (delayMs > 0) await systemClock.sleep(delayMs);
+        delayMs = 0;
+      };
+      const { wallet, holds, syncs, addBlock, listFogCalls } = await followContents({ onIdle });
+      const startedAt = performance.now();
+      holds.length = syncs.length = 0;
+      for (let block = 0; block < 34; block++) {
+        addBlock(isPaid);
+        delayMs = isPaid ? 7 : 0;
+        await advance(2);
+      }
+      await advance(330);
+      const { total } = wallet.snapshot.balance();
+      await wallet.close();
+      const held = holds.map((one) => one.replace(/^\d+/, (time) => String(Number(time) - startedAt)));
+      return { total, held, syncs, calls: listFogCalls() };
+    };
+    const paid = await observe(true);
+    const unpaid = await observe(false);
+    expect([paid.total, unpaid.total]).toEqual([35n, 1n]);
+    expect({ ...paid, total: 0n }).toEqual({ ...unpaid, total: 0n });
+    expect([paid.syncs.length, paid.calls]).toEqual([
+      1,
+      ["CheckKeyImages", "CheckKeyImages", "Query", "Query"],
+    ]);
+  });
+
+  test.for<[string, NonNullable<Contents["send"]>]>([
+    ["withholds", (response) => ({ ...response, blocks: [] })],
+    [
+      "alters",
+      (response) => ({ ...response, blocks: response.blocks.map((block) => block.map((byte) => byte ^ 1)) }),
+    ],
+  ])("a wallet queries while a proxy %s them, and then follows again", async ([, send]) => {
+    const { wallet, server, fog, problems, addBlock, listFogCalls } = await followContents();
+    fog.contents.send = send;
+    addBlock();
+    await advance(2);
+    expect([wallet.snapshot.balance().total, listFogCalls(), fog.held]).toEqual([
+      2n,
+      ["CheckKeyImages", "Query"],
+      2,
+    ]);
+    fog.contents.send = (response) => response;
+    server.calls.length = 0;
+    addBlock();
+    await advance(2);
+    expect([wallet.snapshot.balance().total, listFogCalls(), problems]).toEqual([3n, [], []]);
+  });
+
+  test("a block without contents waits for Fog view", async () => {
+    const { wallet, memory, fog, addBlock } = await followContents();
+    fog.contents.send = (response) => ({ ...response, blocks: [] });
+    memory.isHeldBack = true;
+    addBlock();
+    memory.feed("ledger");
+    fog.ledger++;
+    await advance(2);
+    memory.feed("view");
+    fog.view++;
+    await advance(1);
+    expect(wallet.snapshot.balance().total).toBe(2n);
+  });
+
+  test("an explicit sync finds a block that has not been announced", async () => {
+    const { wallet, memory, addBlock } = await followContents();
+    addBlock();
+    await advance(1);
+    memory.fund(wallet.address, [1n]);
+    expect((await wallet.sync()).balance().total).toBe(3n);
+  });
+
+  test("a sender confirms its payment without a request", async () => {
+    const { memory, server, fog, payInVain, listFogCalls } = await followContents();
+    const [payment] = await payInVain(1);
+    server.calls.length = 0;
+    const confirmed = vi.fn();
+    void payment!.confirmed().then(confirmed);
+    memory.fate = "appended";
+    await memory.propose(memory.proposed[0]!);
+    fog.view++;
+    fog.ledger++;
+    await advance(1);
+    expect(confirmed).toHaveBeenCalled();
+    await advance(20);
+    expect(listFogCalls()).toEqual([]);
+  });
+
+  test("a browser's wallet finds that out on a busy chain", async () => {
+    enterBrowser();
+    const { wallet, server, fog, addBlock } = await follow();
+    fog.contents.send = (response) => response;
+    for (let block = 0; block < 4; block++) {
+      if (block === 1) server.calls.length = 0;
+      addBlock();
+      await advance(2);
+    }
+    expect([wallet.snapshot.balance().total, server.calls, fog.held]).toEqual([5n, [], 1]);
+  });
 });
 
 describe("a payment after a quote", () => {
