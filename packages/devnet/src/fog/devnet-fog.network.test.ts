@@ -1,11 +1,13 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Code } from "@connectrpc/connect";
+import { Code, createClient } from "@connectrpc/connect";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { connectNetwork, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
+import { grpcTransport } from "@mobilecoin-ts/service";
+import { FogLedgerWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { NetworkAccess } from "../client/network-access.ts";
 import { Devnet } from "../devnet.ts";
@@ -14,7 +16,7 @@ import { readNetworkPlan } from "../plan/network-file.ts";
 import { DEFAULT_PORTS as NODE_PORTS } from "../plan/network-plan.ts";
 import { readTrustedEnclave } from "../plan/trusted-enclave.ts";
 import { connectPhone, PHONE_PROTOCOLS } from "../testing/connect-phone.ts";
-import { readFogTrust } from "./fog-access.ts";
+import { fogUrisOf, readFogTrust } from "./fog-access.ts";
 import { devnetFogAccount } from "./fog-accounts.ts";
 import { SeenBlocks } from "./seen-blocks.ts";
 import { DEFAULT_PORTS, formatFogUrl } from "./service-urls.ts";
@@ -229,6 +231,30 @@ test("a block counts as visible only once Fog ledger has it too", async () => {
   const earlyResult = await Promise.race([waiting, sleep(1_000)]);
   await devnet.run({ command: "heal" });
   expect([earlyResult, await waiting]).toEqual([undefined, "seen"]);
+});
+
+/** Creates a block, and returns Fog ledger's announcement of it. */
+async function announceBlock() {
+  using transport = grpcTransport(fogUrisOf(devnet.plan.services!).ledger);
+  const blockCount = (await devnet.run({ command: "make-block" }))!;
+  return await createClient(FogLedgerWaitAPI, transport).waitForBlock({ blockCount, wantsContents: true });
+}
+
+test.each(["view-behind", "ingest-outage"] as const)("no block has contents during %s", async (fault) => {
+  await devnet.run({ command: "fail-fog", fault });
+  const stalled = await announceBlock();
+  await devnet.run({ command: "heal" });
+  expect(stalled).toMatchObject({ hasContents: false, blocks: [] });
+  expect((await announceBlock()).blocks).toHaveLength(1);
+});
+
+test("a revert discards the contents of the blocks that it removes", async () => {
+  await devnet.snapshot();
+  const removed = await announceBlock();
+  await devnet.revert();
+  const replacement = await announceBlock();
+  expect(replacement).toMatchObject({ blockCount: removed.blockCount, blocks: [expect.any(Uint8Array)] });
+  expect(replacement.blocks).not.toEqual(removed.blocks);
 });
 
 test("an expired key, or a key from an untrusted enclave, is not used", async () => {

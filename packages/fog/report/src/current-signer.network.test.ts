@@ -10,6 +10,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { watchOptionalSigner } from "./current-signer.ts";
 import { startReportServer } from "./start-report-server.ts";
 
 const day = (index: number) => new Date(Date.UTC(2030, 0, 1 + index));
@@ -121,4 +122,26 @@ test("rejects a renewal under a root that addresses do not endorse", async () =>
   swap(issue(0, 20, await createDevelopmentRoot({ now: day(0) })));
   await pollUntil(() => hasLogged("different root key"));
   expect(await servesUntil(10)).toBe(true);
+});
+
+test("an optional signer starts without valid files, and follows them once they are valid", async () => {
+  vi.useFakeTimers({ toFake: ["Date", "setInterval", "clearInterval"], now: day(1) });
+  const warn = vi.spyOn(silentLogger, "warn");
+  const directory = mkdtempSync(join(tmpdir(), "report-"));
+  onTestFinished(() => {
+    vi.useRealTimers().restoreAllMocks();
+    rmSync(directory, { recursive: true });
+  });
+  const files = { chainFile: join(directory, "chain"), keyFile: join(directory, "key") };
+  using watcher = watchOptionalSigner(files, silentLogger);
+  await pollUntil(() => warn.mock.calls.length > 0);
+  expect(watcher.material).toBeUndefined();
+
+  for (const { chain, key } of [issue(0, 10), issue(0, 20)]) {
+    const previous = watcher.material;
+    writeFileSync(files.chainFile, chain);
+    writeFileSync(files.keyFile, key);
+    await pollUntil(() => watcher.material !== previous);
+    expect(watcher.material?.chain[0]).toEqual(new Uint8Array(new X509Certificate(chain).raw));
+  }
 });

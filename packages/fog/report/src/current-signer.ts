@@ -71,6 +71,34 @@ export class CurrentSigner implements Disposable {
   }
 }
 
+/**
+ * Follows the signing files for a server that also works without them. Its `material` is undefined until they are valid. The
+ * report server reports the chain's expiry and any other problem with it.
+ */
+export function watchOptionalSigner(
+  files: SigningFiles,
+  logger: Logger,
+): CertificateWatcher<ReportSigner | undefined> {
+  let isStarting = true;
+  const watcher = new CertificateWatcher<ReportSigner | undefined>({
+    name: "report certificate",
+    paths: [files.chainFile, files.keyFile],
+    load(current) {
+      try {
+        return loadSigner(files, current);
+      } catch (error) {
+        // The watcher's first poll reads the files again, logs the error, and keeps retrying.
+        if (isStarting) return undefined;
+        throw error;
+      }
+    },
+    onChange() {},
+    logger,
+  });
+  isStarting = false;
+  return watcher;
+}
+
 function loadSigner({ chainFile, keyFile }: SigningFiles, current: ReportSigner | undefined): ReportSigner {
   const signer = parseReportSigner(readTextFile(chainFile), readTextFile(keyFile), new Date());
   const readRootKey = ({ chain }: ReportSigner) => parseCertificate(chain.at(-1)!).spki;

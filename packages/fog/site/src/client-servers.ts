@@ -1,5 +1,6 @@
 /** Starts the servers that wallets use, on the loopback interface. Each loads its package only when it is needed. */
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
+import type { FogLedgerOptions } from "@mobilecoin-ts/fog-ledger";
 import type { ReportServerOptions } from "@mobilecoin-ts/fog-report";
 import type { ShardServer, ShardServerOptions } from "@mobilecoin-ts/fog-shards";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
@@ -26,7 +27,11 @@ export async function startView(
 }
 
 export async function startLedger(
-  options: MapServerOptions & { readonly provider: BlockProvider; readonly obliviousOutputs: number },
+  options: MapServerOptions &
+    Pick<FogLedgerOptions, "findSigner"> & {
+      readonly provider: BlockProvider;
+      readonly obliviousOutputs: number;
+    },
 ): Promise<ShardServer> {
   const { startFogLedger } = await import("@mobilecoin-ts/fog-ledger");
   return startFogLedger({ ...options, listen: createLoopbackUri("fogLedger", options.port) });

@@ -1,4 +1,4 @@
-import type { BlockRange } from "@mobilecoin-ts/fog";
+import { type BlockContents, type BlockRange, NO_TIMESTAMP } from "@mobilecoin-ts/fog";
 import { type BlockProvider, pollTimestamp } from "@mobilecoin-ts/fog-blocks";
 import {
   BLOCK_POLL_INTERVAL_MS,
@@ -22,6 +22,9 @@ const MAX_READ_SIZE = 1000;
 /** The maximum number of blocks that a read can find missing from a store that is ready. */
 const READY_LAG = 100n;
 
+/** A block's time in Fog view's records, and its time in key image results. */
+export type BlockTimes = Pick<BlockContents, "timestamp" | "spendTimestamp">;
+
 export interface KeyImageFeedOptions {
   readonly enclave: Pick<LedgerEnclave, "addBlocks" | "finishLoading">;
   readonly status: StoreStatus;
@@ -31,6 +34,8 @@ export interface KeyImageFeedOptions {
   /** The interval between polls for a new block. Defaults to 50 ms. */
   readonly pollIntervalMs?: number;
   readonly pollSleep?: Sleep;
+  /** Receives each block's times before the enclave does, except for blocks that are far from the end of the ledger. */
+  readonly onTimes?: ((index: bigint, times: BlockTimes) => void) | undefined;
   readonly log: Logger;
   readonly metrics: LedgerMetrics;
 }
@@ -169,7 +174,8 @@ export class KeyImageFeed implements AsyncDisposable {
 
   /** Adds blocks to the enclave in batches. */
   async #load(range: KeyImageRange, signal: AbortSignal): Promise<void> {
-    const { provider, enclave, status, log } = this.#options;
+    const { enclave, status } = this.#options;
+    const onTimes = this.#end - this.#next <= 2 * MAX_READ_SIZE ? this.#options.onTimes : undefined;
     const batcher = new SpendBatcher(range, this.#next);
     const flush = async (): Promise<void> => {
       signal.throwIfAborted();
@@ -178,25 +184,38 @@ export class KeyImageFeed implements AsyncDisposable {
       if (this.#isNearEnd && !this.#awaitsSync && !status.isLoaded)
         await status.finishLoading(enclave, signal);
     };
+    const addBlock = (timestamp: number | bigint, spendTimestamp = timestamp): void => {
+      onTimes?.(batcher.nextBlock, { timestamp: BigInt(timestamp), spendTimestamp: BigInt(spendTimestamp) });
+      batcher.addBlock(spendTimestamp);
+    };
     for (const time of range.times) {
-      if (typeof time === "number") batcher.addBlock(time);
+      if (typeof time === "number") addBlock(time);
       // The enclave reports every time as found, so clients would convert `NO_TIMESTAMP` to a date.
-      else if (isTimestampFinal(time)) batcher.addBlock(time.earlierTime ?? time.timestamp);
+      else if (isTimestampFinal(time)) addBlock(time.timestamp, time.earlierTime);
       else {
         const index = batcher.nextBlock;
         // The wait can be long, so add the earlier blocks first. The origin block has no timestamp to wait for.
         if (index > 0n) await flush();
-        this.#awaitsTimestamp = true;
-        batcher.addBlock(
-          await pollTimestamp(provider, index, { signal, logger: log, usesEarlierTime: true }),
-        );
-        this.#awaitsTimestamp = false;
+        const { timestamp, spendTimestamp } = await this.#waitForTimes(index, signal);
+        addBlock(timestamp, spendTimestamp);
       }
       if (batcher.size >= status.batchSize) await flush();
     }
     await flush();
     // A ledger that has only its origin block may not have started its first sync yet.
     if (this.#notReadyReason === undefined && this.#end > 1n) this.#hasCaughtUp = true;
+  }
+
+  async #waitForTimes(index: bigint, signal: AbortSignal): Promise<BlockTimes> {
+    const { provider, log } = this.#options;
+    this.#awaitsTimestamp = true;
+    const timestamp = await pollTimestamp(provider, index, { signal, logger: log });
+    const spendTimestamp =
+      timestamp === NO_TIMESTAMP
+        ? await pollTimestamp(provider, index, { signal, usesEarlierTime: true })
+        : timestamp;
+    this.#awaitsTimestamp = false;
+    return { timestamp, spendTimestamp };
   }
 
   async #add(

@@ -8,7 +8,7 @@ import {
 } from "@mobilecoin-ts/fog-shards";
 import type { Logger, Sleep } from "@mobilecoin-ts/service";
 import type { ChainStatus } from "@mobilecoin-ts/service/internal";
-import { KeyImageFeed } from "./key-image-feed.ts";
+import { KeyImageFeed, type KeyImageFeedOptions } from "./key-image-feed.ts";
 import type { LedgerEnclave, LedgerServerParts } from "./ledger-server.ts";
 
 /** The tuning options for a key image store. */
@@ -21,7 +21,10 @@ export interface StoreSettings extends PartitionOptions {
   readonly pollSleep?: Sleep;
 }
 
-export interface KeyImageStoreOptions extends StoreSettings, LedgerServerParts {
+export interface KeyImageStoreOptions
+  extends StoreSettings,
+    LedgerServerParts,
+    Pick<KeyImageFeedOptions, "onTimes"> {
   /** The source of blocks. The caller is responsible for closing both it and the enclave. */
   readonly provider: BlockProvider;
   readonly blocks: BlockRange;

@@ -66,7 +66,7 @@ type Kind<Service extends AsyncDisposable> = ShardServerKind<
 /** Starts a Fog ledger server. @throws any error from `startShardServer`. */
 export function startLedgerServer<Service extends AsyncDisposable>(
   options: ShardServerOptions,
-  kind: Pick<Kind<Service>, "routes" | "maxRequestBytes" | "partitions" | "capacity"> & {
+  kind: Pick<Kind<Service>, "routes" | "maxRequestBytes" | "partitions" | "capacity" | "contents"> & {
     readonly begin: (parts: LedgerServerParts) => Promise<Service>;
     readonly waitStatus?: (service: Service) => ChainStatus | undefined;
     readonly chain: NonNullable<Kind<Service>["chain"]>;

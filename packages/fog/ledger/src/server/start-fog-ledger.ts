@@ -1,3 +1,4 @@
+import type { ReportSigner } from "@mobilecoin-ts/fog";
 import { type BlockProvider, openLedgerBlocks } from "@mobilecoin-ts/fog-blocks";
 import {
   ALL_BLOCKS,
@@ -7,6 +8,7 @@ import {
 } from "@mobilecoin-ts/fog-shards";
 import type { ChainStatus } from "@mobilecoin-ts/service/internal";
 import { KEY_IMAGE_QUERY_BYTES } from "../calls/index.ts";
+import { BlockSigner } from "./block-signer.ts";
 import { addClientServices } from "./client-services.ts";
 import { DEFAULT_CAPACITY, KeyImageStore, type StoreSettings } from "./key-image-store.ts";
 import { startLedgerServer } from "./ledger-server.ts";
@@ -17,7 +19,19 @@ export type LedgerSource =
   | { readonly ledgerFolder: string; readonly watcherFolder?: string }
   | { readonly provider: BlockProvider };
 
-export type FogLedgerOptions = LedgerSource & CombinedServerOptions & StoreSettings & OutputSettings;
+interface ContentsSettings {
+  /**
+   * @internal Returns the current report key, or undefined while there is none. With a key and a `chainId`, held responses
+   * carry the signed contents of small blocks.
+   */
+  readonly findSigner?: () => ReportSigner | undefined;
+}
+
+export type FogLedgerOptions = LedgerSource &
+  CombinedServerOptions &
+  StoreSettings &
+  OutputSettings &
+  ContentsSettings;
 
 /**
  * Starts all of Fog's ledger services in one process, including the key image store. The server is ready once its ledger
@@ -26,18 +40,22 @@ export type FogLedgerOptions = LedgerSource & CombinedServerOptions & StoreSetti
  * @throws any error from `startShardServer`; LedgerError or LedgerSyncError if a directory contains no database.
  */
 export async function startFogLedger(options: FogLedgerOptions): Promise<ShardServer> {
-  const { logger: log, metrics, partitions } = options;
+  const { logger: log, metrics, partitions, chainId, findSigner } = options;
   await using parts = new AsyncDisposableStack();
   const provider = "provider" in options ? options.provider : parts.use(openLedgerBlocks(options));
+  const contents =
+    findSigner && chainId !== undefined ? new BlockSigner({ chainId, findSigner, provider, log }) : undefined;
   const { server } = await startLedgerServer(options, {
     capacity: options.mapCapacity ?? DEFAULT_CAPACITY,
     partitions,
+    contents,
     async begin(made) {
       const { enclave } = made;
       await using feeds = new AsyncDisposableStack();
       const common = { ...options, ...made, provider, log };
       const outputs = feeds.use(await ObliviousOutputs.start({ ...common, registry: metrics }));
-      const store = feeds.use(await KeyImageStore.start({ ...common, blocks: ALL_BLOCKS }));
+      const onTimes = contents?.record.bind(contents);
+      const store = feeds.use(await KeyImageStore.start({ ...common, blocks: ALL_BLOCKS, onTimes }));
       const queries = singleStore({
         enclave: store.guardedEnclave,
         partitions,

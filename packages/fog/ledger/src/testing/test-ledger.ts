@@ -10,7 +10,7 @@ import { blockVersion } from "@mobilecoin-ts/transaction";
 const OUTPUTS_A_BLOCK = 3;
 
 /**
- * A small ledger in a temporary directory. Each block has 3 outputs and 1 key image, and its timestamp equals its
+ * A small ledger in a temporary directory. By default, each block has 3 outputs and 1 key image, and its timestamp equals its
  * index.
  */
 export class TestLedger implements AsyncDisposable {
@@ -25,7 +25,7 @@ export class TestLedger implements AsyncDisposable {
     this.grow(blockCount);
   }
 
-  grow(blockCount: number): readonly BlockData[] {
+  grow(blockCount: number, outputsPerBlock = OUTPUTS_A_BLOCK): readonly BlockData[] {
     const previous = this.store.blockCount() === 0n ? undefined : this.store.latestBlock();
     const blocks = [
       ...sampleBlocks({
@@ -33,7 +33,7 @@ export class TestLedger implements AsyncDisposable {
         blockCount,
         recipients: this.#recipients,
         tokenCount: 1,
-        outputsPerRecipient: OUTPUTS_A_BLOCK,
+        outputsPerRecipient: outputsPerBlock,
         amount: 1000n,
         random: this.#random,
         ...(previous === undefined ? {} : { previous }),

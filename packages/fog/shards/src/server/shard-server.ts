@@ -16,6 +16,7 @@ import {
 import { type ChainRole, type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { ShardError } from "../error.ts";
+import type { ContentsSource } from "./held-contents.ts";
 import { initEnclave } from "./init-enclave.ts";
 import type { ShardEnclave } from "./store-connection.ts";
 import { type EntrySizes, warnAboutStripes } from "./stripe-advice.ts";
@@ -104,6 +105,8 @@ export interface ShardServerKind<Enclave extends StartedEnclave, Service extends
   readonly waitApi?: WaitApi;
   /** @internal Returns the status that held requests report, if it differs from the one in `chain`. */
   readonly waitStatus?: (service: Service) => ChainStatus | undefined;
+  /** @internal The signed blocks that held responses carry. */
+  readonly contents?: ContentsSource | undefined;
   /** Registers the RPC routes. `service` throws until the service has started, so earlier calls are rejected. */
   readonly routes: (rpc: ConnectRouter, service: () => Service, checks: RequestChecks) => void;
   readonly maxRequestBytes?: number;
@@ -161,7 +164,8 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
         checks,
       );
       if (waitApi !== undefined) {
-        addWaitService(rpc, waitApi, checks, () => (begun === undefined ? STARTING : waitStatus?.(begun)));
+        const readStatus = () => (begun === undefined ? STARTING : waitStatus?.(begun));
+        addWaitService(rpc, waitApi, checks, readStatus, { readContents: () => kind.contents });
       }
       healthRoutes(rpc, { status: () => (isReady() ? "SERVING" : "NOT_SERVING") });
       buildInfoRoutes(rpc);

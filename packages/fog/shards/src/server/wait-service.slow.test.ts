@@ -3,6 +3,7 @@ import { createConnectRouter, createHandlerContext, type MethodImpl } from "@con
 import { requestChecks } from "@mobilecoin-ts/service";
 import { FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { describeChain } from "./held-contents.ts";
 import { addWaitService } from "./wait-service.ts";
 
 const method = FogViewWaitAPI.method.waitForBlock;
@@ -12,6 +13,15 @@ const SYNC_MS = 600;
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
+
+const createContext = () =>
+  createHandlerContext({
+    service: FogViewWaitAPI,
+    method,
+    protocolName: "grpc",
+    requestMethod: "POST",
+    url: "/",
+  });
 
 /** Returns simulated wallets of one server, which call its handler without a transport. */
 function simulate(readCount: (now: number) => number) {
@@ -35,13 +45,7 @@ function simulate(readCount: (now: number) => number) {
     /** Starts wallets that sync after each announcement and then wait again. Returns the times of each one's syncs. */
     addWallets(count: number, { syncMs = SYNC_MS, claim = (synced: bigint) => synced } = {}): number[][] {
       const run = async (syncs: number[]): Promise<never> => {
-        const context = createHandlerContext({
-          service: FogViewWaitAPI,
-          method,
-          protocolName: "grpc",
-          requestMethod: "POST",
-          url: "/",
-        });
+        const context = createContext();
         for (let synced = served(); ; ) {
           const request = create(method.input, { blockCount: claim(synced) });
           const { blockCount = 0n } = await handler(request, context);
@@ -95,4 +99,28 @@ test("clients that always claim to have no blocks do not starve wallets", async 
   await vi.advanceTimersByTimeAsync(20_000);
   expect(fog.readPeak()).toBeLessThanOrEqual(MAX_SYNCS_PER_SECOND);
   expect(fog.findLongestGap(wallets)).toBeLessThan(8_000);
+});
+
+test("a request that reaches its time limit without a turn learns neither the count nor the contents", async () => {
+  let servedBlocks = 1n;
+  const signed = { blocks: [Uint8Array.of(1)], chain: describeChain([Uint8Array.of(2)]) };
+  const router = createConnectRouter();
+  const register = vi.spyOn(router, "rpc");
+  addWaitService(router, FogViewWaitAPI, requestChecks({}), () => ({ servedBlocks }), {
+    readContents: () => ({ hasContents: true, find: async () => signed }),
+  });
+  const handler = register.mock.calls[0]![1] as MethodImpl<typeof method>;
+  const request = create(method.input, { blockCount: 1n, wantsContents: true });
+  const responses = Array.from({ length: 200 }, () => handler(request, createContext()));
+  await vi.advanceTimersByTimeAsync(24_950);
+  servedBlocks = 2n;
+  await vi.advanceTimersByTimeAsync(100);
+
+  expect(await responses[0]).toEqual({
+    blockCount: 2n,
+    hasContents: true,
+    blocks: signed.blocks,
+    chain: signed.chain.certificates,
+  });
+  expect(await responses.at(-1)).toEqual({ blockCount: 1n, hasContents: true });
 });

@@ -2,7 +2,7 @@ import { connect } from "node:http2";
 import { text } from "node:stream/consumers";
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { addWaitService } from "@mobilecoin-ts/fog-shards/internal";
+import { addWaitService, type ContentsSource, describeChain } from "@mobilecoin-ts/fog-shards/internal";
 import { sleep } from "@mobilecoin-ts/runtime";
 import {
   grpcTransport,
@@ -151,7 +151,7 @@ test("the private port needs the password, selects a server, and cannot replace 
 const secondSecret = new Uint8Array(32).fill(0xb2);
 
 /** Starts a part that requires tokens and holds requests. */
-async function startPart(status: ChainStatus) {
+async function startPart(status: ChainStatus, contents?: ContentsSource) {
   const part = { status, metrics: new MetricsRegistry() };
   const checks = requestChecks({ chainId: "local", authenticator: tokenAuthenticator({ secret }) });
   const server = await startServer({
@@ -160,7 +160,7 @@ async function startPart(status: ChainStatus) {
     metrics: part.metrics,
     routes(router) {
       for (const api of [FogViewWaitAPI, FogLedgerWaitAPI])
-        addWaitService(router, api, checks, () => part.status);
+        addWaitService(router, api, checks, () => part.status, { readContents: () => contents });
     },
   });
   return Object.assign(part, { port: server.port, [Symbol.asyncDispose]: () => server.close() });
@@ -256,6 +256,69 @@ test.each(["exits", "stops being ready"])(
     expect(await port.wait(0n)).toBe(3n);
   },
 );
+
+test("the public port relays the part's contents for any count, with one request per count", async () => {
+  const LARGE_BLOCK = 20n;
+  let key = 1;
+  const starts: bigint[] = [];
+  const find: ContentsSource["find"] = async (start, end) => {
+    starts.push(start);
+    if (start <= LARGE_BLOCK && LARGE_BLOCK < end) return undefined;
+    const blocks = Array.from({ length: Number(end - start) }, (_, i) =>
+      Uint8Array.of(key, Number(start) + i),
+    );
+    return { blocks, chain: describeChain([Uint8Array.of(key)]) };
+  };
+  await using part = await startPart({ servedBlocks: 19n }, { hasContents: true, find });
+  await using port = await startWaitingPort(() => part.port);
+  using transport = grpcTransport(port.listen, {
+    credentials: tokenCredentials({ username: "ann", secret }),
+  });
+  const client = createClient(FogLedgerWaitAPI, transport);
+  const wait = async (
+    blockCount: bigint,
+    knownChain: Uint8Array = new Uint8Array(0),
+    wantsContents = true,
+  ) => {
+    const { hasContents, blocks, chain } = await client.waitForBlock({
+      blockCount,
+      wantsContents,
+      knownChain,
+    });
+    return [hasContents, blocks.map(String), chain.map(String)];
+  };
+
+  // The port's first request has the count zero, so its response has no blocks.
+  const first = [true, ["1,18"], ["1"]];
+  expect(await Promise.all([wait(18n), wait(18n)])).toEqual([first, first]);
+  expect(await wait(18n, undefined, false)).toEqual([false, [], []]);
+  const { fingerprint } = describeChain([Uint8Array.of(1)]);
+  expect(await wait(18n, fingerprint)).toEqual([true, ["1,18"], []]);
+
+  // The shared request brings the next block. The part has renewed its key in between.
+  key = 2;
+  part.status = { servedBlocks: 20n };
+  expect(await wait(19n, fingerprint)).toEqual([true, ["2,19"], ["2"]]);
+  expect(await wait(18n, fingerprint)).toEqual([true, ["2,18", "2,19"], ["2"]]);
+
+  // A large block arrives together with a small one.
+  part.status = { servedBlocks: 22n };
+  expect(await wait(20n)).toEqual([true, [], []]);
+  expect(await wait(21n)).toEqual([true, ["2,21"], ["2"]]);
+  expect(await wait(13n)).toEqual([true, [], []]);
+  expect(starts).toEqual([18n, 19n, 18n, 20n, 21n]);
+});
+
+test("the public port advertises no contents if its part has no key", async () => {
+  await using part = await startPart({ servedBlocks: 4n });
+  await using port = await startWaitingPort(() => part.port);
+  using transport = grpcTransport(port.listen, {
+    credentials: tokenCredentials({ username: "ann", secret }),
+  });
+  expect(
+    await createClient(FogLedgerWaitAPI, transport).waitForBlock({ blockCount: 3n, wantsContents: true }),
+  ).toMatchObject({ blockCount: 4n, hasContents: false, blocks: [] });
+});
 
 test("a web page can read Fog ledger's limit of key images through the public port", async () => {
   await using backend = await startBackend();

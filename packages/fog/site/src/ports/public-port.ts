@@ -69,13 +69,10 @@ export async function startPublicPort(options: PublicPortOptions): Promise<Async
       for (const { methods } of LEDGER_SERVICES) relay.add(router, methods, ledger);
       const shareWait = (api: WaitApi, findPort: FindPort): void => {
         const wait = parts.use(new SharedWait(api, findPort, access));
-        addWaitService(
-          router,
-          api,
-          checks,
-          () => wait.status,
-          (context) => wait.join(context),
-        );
+        addWaitService(router, api, checks, () => wait.status, {
+          refreshStatus: (context) => wait.join(context),
+          readContents: () => wait.contents,
+        });
       };
       shareWait(FogViewWaitAPI, view);
       shareWait(FogLedgerWaitAPI, ledger);

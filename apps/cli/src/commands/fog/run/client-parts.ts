@@ -40,8 +40,13 @@ export async function startLedgerPart(context: PartContext): Promise<StartedPart
   const provider = context.resources.use(
     openLedgerBlocks({ ledgerFolder: files.ledger, watcherFolder: files.watcher }),
   );
+  const { watchOptionalSigner } = await import("@mobilecoin-ts/fog-report");
+  const signer = context.resources.use(
+    watchOptionalSigner({ chainFile: files.reportChain, keyFile: files.reportKey }, context.logger),
+  );
   const options = { ...(await describeServer(context, "ledger")), ...capacities.ledger };
-  return keepServer(context, options.expectedEntries, await startLedger({ ...options, provider }));
+  const server = await startLedger({ ...options, provider, findSigner: () => signer.material });
+  return keepServer(context, options.expectedEntries, server);
 }
 
 async function describeServer(
