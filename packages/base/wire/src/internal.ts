@@ -4,4 +4,11 @@
  */
 export { type Codec, f, message } from "./codec/index.ts";
 export { WireError } from "./error.ts";
-export { HTTP_KEY_IMAGE_LIMIT_HEADER, KEY_IMAGE_LIMIT_HEADER, readKeyImageLimit } from "./key-image-limit.ts";
+export {
+  HTTP_LIMIT_HEADERS,
+  KEY_IMAGE_LIMIT_HEADER,
+  LIMIT_HEADERS,
+  type LimitHeader,
+  readRequestLimit,
+  SEARCH_KEY_LIMIT_HEADER,
+} from "./request-limit.ts";

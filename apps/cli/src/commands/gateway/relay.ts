@@ -4,7 +4,7 @@ import { pipeline } from "node:stream/promises";
 import { TLSSocket } from "node:tls";
 import { reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
 import { type Counter, type Logger, type MetricsRegistry, RateLimiter } from "@mobilecoin-ts/service";
-import { HTTP_KEY_IMAGE_LIMIT_HEADER } from "@mobilecoin-ts/wire/internal";
+import { HTTP_LIMIT_HEADERS } from "@mobilecoin-ts/wire/internal";
 import { cookiesForClient, cookiesForUpstream, expireCookies } from "./cookies.ts";
 import type { Route } from "./routes.ts";
 
@@ -129,7 +129,7 @@ export class Relay {
       upstream.destroy();
       throw new Error(`unexpected HTTP status ${statusCode} (redirects are not followed)`);
     }
-    for (const name of ["content-length", "retry-after", HTTP_KEY_IMAGE_LIMIT_HEADER] as const) {
+    for (const name of ["content-length", "retry-after", ...HTTP_LIMIT_HEADERS]) {
       const value = headers[name];
       if (value !== undefined) response.setHeader(name, value);
     }

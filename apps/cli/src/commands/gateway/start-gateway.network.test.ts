@@ -422,12 +422,15 @@ test("a held request takes no call slot, and its failure affects neither cookies
   expect(await metrics.text()).not.toContain('status="504"');
 });
 
-test("a page on another origin can read Fog ledger's limit of key images", async () => {
-  const name = "grpc-metadata-mc-max-key-images";
+test.each([
+  ["grpc-metadata-mc-max-key-images", "insecure-fog-ledger", "fog_ledger.FogKeyImageAPI"],
+  ["grpc-metadata-mc-max-search-keys", "insecure-fog-view", "fog_view.FogViewAPI"],
+])("a page on another origin can read the limit in %s", async (name, scheme, service) => {
   const origin = "https://wallet.example";
   const { post, address } = await start((_, response) => response.writeHead(200, { [name]: "700" }).end(), {
     allowedOrigins: [origin],
   });
-  const { headers } = await post(`insecure-fog-ledger/${address}/fog_ledger.FogKeyImageAPI.Auth`, { origin });
-  expect([headers.get(name), headers.get("access-control-expose-headers")]).toEqual(["700", name]);
+  const { headers } = await post(`${scheme}/${address}/${service}.Auth`, { origin });
+  expect(headers.get(name)).toBe("700");
+  expect(headers.get("access-control-expose-headers")?.split(", ")).toContain(name);
 });

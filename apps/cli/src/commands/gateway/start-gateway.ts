@@ -15,7 +15,7 @@ import {
   startHttpServer,
 } from "@mobilecoin-ts/service/http";
 import { HeldRequests } from "@mobilecoin-ts/service/internal";
-import { HTTP_KEY_IMAGE_LIMIT_HEADER } from "@mobilecoin-ts/wire/internal";
+import { HTTP_LIMIT_HEADERS } from "@mobilecoin-ts/wire/internal";
 import { clientKey } from "./client-key.ts";
 import { type LimitOptions, Limits, type Rejection } from "./limits.ts";
 import { PROTOBUF, Relay, type RelayOptions } from "./relay.ts";
@@ -157,7 +157,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
     corsHeaders: {
       // A wallet first tries to send cookies, and browsers log every rejected attempt.
       "access-control-allow-credentials": "true",
-      "access-control-expose-headers": HTTP_KEY_IMAGE_LIMIT_HEADER,
+      "access-control-expose-headers": HTTP_LIMIT_HEADERS.join(", "),
     },
   });
   return {

@@ -27,6 +27,7 @@ export class Replica {
   #responderId = "";
   #blockCount: bigint | undefined;
   #partitions = 1;
+  #requestLimit: number | undefined;
   #reportedBlocks: BlockRange | undefined;
   /** The timer that marks the store as down. It is defined while a probe is pending. */
   #probeTimer: NodeJS.Timeout | undefined;
@@ -72,6 +73,11 @@ export class Replica {
   /** The number of partitions that the store last reported. */
   get partitions(): number {
     return this.#partitions;
+  }
+
+  /** The maximum number of lookups per query, if the store's last response stated one. */
+  get requestLimit(): number | undefined {
+    return this.#requestLimit;
   }
 
   /** Returns the milliseconds for which the store may stay silent, allowing for its outstanding work. */
@@ -151,6 +157,7 @@ export class Replica {
     headerBlocks,
     blockCount,
     partitions = 1,
+    requestLimit,
   }: StoreReply): ReplicaAnswer {
     this.#probeTimer?.refresh();
     const [has, wanted] = [
@@ -164,6 +171,7 @@ export class Replica {
     this.#responderId = responderId;
     this.#blockCount = blockCount;
     this.#partitions = partitions;
+    this.#requestLimit = requestLimit;
     this.#reportedBlocks = blocks ?? headerBlocks;
     if (answer.status === "unknown") this.markDown("a store failed to process a query");
     else {

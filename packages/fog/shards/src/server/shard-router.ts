@@ -133,6 +133,15 @@ export class ShardRouter implements ClientQueries {
       : status;
   }
 
+  /**
+   * @internal The lowest limit of lookups per query among the stores, or undefined unless each has stated one. A store that
+   * is down counts too, because a query can reach it as soon as it is back.
+   */
+  get requestLimit(): number | undefined {
+    const limits = this.#replicas.flatMap(({ requestLimit }) => requestLimit ?? []);
+    return limits.length === 0 || limits.length < this.#replicas.length ? undefined : Math.min(...limits);
+  }
+
   /** Adds a store, either for a new block range or as a replica. @throws ShardError `KnownShard` */
   add(shard: Shard): void {
     if (this.#replicas.some((replica) => replica.shard.name === shard.name)) {

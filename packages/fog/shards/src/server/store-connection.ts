@@ -41,6 +41,8 @@ export interface StoreReply {
   readonly blockCount?: bigint;
   /** The number of partitions in the store's map, if it reports one. Routers send such a store more queries at a time. */
   readonly partitions?: number;
+  /** The maximum number of lookups per query, if the store states one. */
+  readonly requestLimit?: number;
 }
 
 /**

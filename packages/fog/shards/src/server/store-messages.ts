@@ -1,5 +1,6 @@
 import type { CallOptions } from "@connectrpc/connect";
 import type { NonceMessage } from "@mobilecoin-ts/attestation";
+import { type LimitHeader, readRequestLimit } from "@mobilecoin-ts/wire/internal";
 import { parseShardBlocks } from "../shard-blocks.ts";
 import type { StoreAnswer, StoreReply } from "./store-connection.ts";
 
@@ -40,21 +41,30 @@ export const PARTITIONS_HEADER = "fog-partitions";
 /**
  * Calls a store's query RPC, and returns the response with the values that the store reported in its headers.
  *
+ * @param limitHeader The header in which the service's stores state their request limit, if they do.
  * @throws ShardError `ShardBlocks` if the reported range is invalid; any error from `call`
  */
 export async function callStore<Response>(
   signal: AbortSignal | undefined,
   call: (options: CallOptions) => Promise<Response>,
-): Promise<{ readonly response: Response } & Pick<StoreReply, "blockCount" | "headerBlocks" | "partitions">> {
+  limitHeader?: LimitHeader,
+): Promise<
+  { readonly response: Response } & Pick<
+    StoreReply,
+    "blockCount" | "headerBlocks" | "partitions" | "requestLimit"
+  >
+> {
   let height = "";
   let range = "";
   let partitions = "";
+  let requestLimit: number | undefined;
   const response = await call({
     ...(signal === undefined ? {} : { signal }),
     onHeader(headers) {
       height = headers.get(BLOCK_COUNT_HEADER) ?? "";
       partitions = headers.get(PARTITIONS_HEADER) ?? "";
       range = headers.get(BLOCK_RANGE_HEADER) ?? "";
+      requestLimit = limitHeader && readRequestLimit(headers, limitHeader);
     },
   });
   return {
@@ -62,5 +72,6 @@ export async function callStore<Response>(
     ...(/^\d{1,20}$/.test(height) ? { blockCount: BigInt(height) } : {}),
     ...(/^[1-9]\d?$/.test(partitions) ? { partitions: Number(partitions) } : {}),
     ...(range === "" ? {} : { headerBlocks: parseShardBlocks(range) }),
+    ...(requestLimit === undefined ? {} : { requestLimit }),
   };
 }

@@ -38,6 +38,10 @@ function startBackend() {
       router.rpc(FogViewRouterAPI.method.request, async function* (requests) {
         for await (const { requestData } of requests) yield { responseData: requestData };
       });
+      router.rpc(FogViewAPI.method.auth, (_, { responseHeader }) => {
+        responseHeader.set("mc-max-search-keys", "700");
+        return {};
+      });
       router.rpc(FogKeyImageAPI.method.auth, (_, { responseHeader }) => {
         responseHeader.set("mc-max-key-images", "700");
         return {};
@@ -320,7 +324,10 @@ test("the public port advertises no contents if its part has no key", async () =
   ).toMatchObject({ blockCount: 4n, hasContents: false, blocks: [] });
 });
 
-test("a web page can read Fog ledger's limit of key images through the public port", async () => {
+test.each([
+  ["mc-max-key-images", "fog_ledger.FogKeyImageAPI"],
+  ["mc-max-search-keys", "fog_view.FogViewAPI"],
+])("a web page can read %s through the public port", async (name, service) => {
   await using backend = await startBackend();
   const listen = createLoopbackUri("fogReport", await findFreePort());
   const port = () => backend.port;
@@ -334,12 +341,12 @@ test("a web page can read Fog ledger's limit of key images through the public po
     clientSecrets: undefined,
     isReady: () => true,
   });
-  const { headers } = await fetch(`http://${listen.address}/gw/fog_ledger.FogKeyImageAPI/Auth`, {
+  const { headers } = await fetch(`http://${listen.address}/gw/${service}/Auth`, {
     method: "POST",
     headers: { "content-type": "application/x-protobuf", origin: "https://wallet.example" },
   });
-  expect(headers.get("grpc-metadata-mc-max-key-images")).toBe("700");
+  expect(headers.get(`grpc-metadata-${name}`)).toBe("700");
   expect(headers.get("access-control-expose-headers")?.split(", ")).toEqual(
-    expect.arrayContaining(["mc-max-key-images", "grpc-metadata-mc-max-key-images"]),
+    expect.arrayContaining([name, `grpc-metadata-${name}`]),
   );
 });

@@ -19,10 +19,10 @@ import {
 } from "./view-part.ts";
 
 /**
- * The maximum number of keys per query. Clients send at most 500. A response for the maximum number of keys is close to
- * gRPC's default size limit.
+ * The maximum number of keys per query. The host states it to clients. A response for this many keys has 2.4 MB, which is
+ * within gRPC's default size limit.
  */
-const MAX_SEARCH_KEYS = 4096;
+export const MAX_SEARCH_KEYS = 4096;
 
 /** The encoded size of a valid search key. */
 const SEARCH_KEY_BYTES = 18;

@@ -11,6 +11,7 @@ import {
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { FogViewStoreAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
+import { SEARCH_KEY_LIMIT_HEADER } from "@mobilecoin-ts/wire/internal";
 
 /** Creates a shard from a remote view store's URI. @throws ShardError `ShardUri`, `ShardBlocks` */
 export function viewShard(uri: string, access: StoreAccess): Shard {
@@ -24,8 +25,10 @@ function remoteStore(uri: ServiceUri, access: StoreAccess): StoreConnection {
   return {
     auth: async (request) => (await store.auth({ data: request })).data,
     async query(queries, signal) {
-      const { response, ...reported } = await callStore(signal, (options) =>
-        store.multiViewStoreQuery({ queries: [...queries] }, options),
+      const { response, ...reported } = await callStore(
+        signal,
+        (options) => store.multiViewStoreQuery({ queries: [...queries] }, options),
+        SEARCH_KEY_LIMIT_HEADER,
       );
       const { storeUri, blockRange } = response;
       return {

@@ -34,7 +34,10 @@ export async function startViewRouter(options: ViewRouterOptions): Promise<Runni
     },
     chain: { role: "fog-view-router", status: ({ router }) => router.chainStatus },
     waitStatus: ({ router }) => router.waitStatus,
-    routes: (rpc, running, checks) => addClientService(rpc, { queries: () => running().router, checks, log }),
+    routes: (rpc, running, checks) => {
+      const router = () => running().router;
+      addClientService(rpc, { queries: router, router, checks, log });
+    },
   });
   const addShard = shardAdder(service.router, shardOf);
   return { ...server, adminRoutes: (rpc) => rpc.service(FogViewRouterAdminAPI, { addShard }) };

@@ -7,6 +7,7 @@ import {
   FogViewStoreAPI,
   MultiViewStoreQueryResponseStatus as Status,
 } from "@mobilecoin-ts/wire/gen/fog_view_pb";
+import { stateSearchKeyLimit } from "./search-key-limit.ts";
 import type { ViewStore } from "./view-store.ts";
 
 /** The protocol status for each outcome. Outcomes that the protocol does not define map to UNKNOWN. */
@@ -45,6 +46,7 @@ export function addStoreService(router: ConnectRouter, options: StoreServiceOpti
     }),
     async multiViewStoreQuery({ queries }, context) {
       checks.authenticate(context);
+      stateSearchKeyLimit(context);
       const { answer, responderId, blocks } = await query(queries, context);
       return {
         status: STATUS[answer.status],

@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Http2ServerRequest, Http2ServerResponse } from "node:http2";
 import { cors as connectCors } from "@connectrpc/connect";
-import { HTTP_KEY_IMAGE_LIMIT_HEADER, KEY_IMAGE_LIMIT_HEADER } from "@mobilecoin-ts/wire/internal";
+import { HTTP_LIMIT_HEADERS, LIMIT_HEADERS } from "@mobilecoin-ts/wire/internal";
 import { normalizeOrigin } from "../http/request-policy.ts";
 
 /**
@@ -18,11 +18,7 @@ type Request = IncomingMessage | Http2ServerRequest;
 type Response = ServerResponse | Http2ServerResponse;
 
 const REQUEST_HEADERS = [...connectCors.allowedHeaders, "Authorization", "chain-id", "x-api-key"].join(", ");
-const RESPONSE_HEADERS = [
-  ...connectCors.exposedHeaders,
-  KEY_IMAGE_LIMIT_HEADER,
-  HTTP_KEY_IMAGE_LIMIT_HEADER,
-].join(", ");
+const RESPONSE_HEADERS = [...connectCors.exposedHeaders, ...LIMIT_HEADERS, ...HTTP_LIMIT_HEADERS].join(", ");
 const PREFLIGHT_SECONDS = "7200";
 
 /** Rewrites the origins as browsers send them, for example without a trailing slash. @throws ServiceError `AccessPolicy` */

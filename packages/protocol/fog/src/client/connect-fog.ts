@@ -2,7 +2,12 @@ import { createClient } from "@connectrpc/connect";
 import { AttestedConnection, type AttestedConnectionOptions } from "@mobilecoin-ts/connection";
 import { FogKeyImageAPI, FogMerkleProofAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
-import { readKeyImageLimit } from "@mobilecoin-ts/wire/internal";
+import {
+  KEY_IMAGE_LIMIT_HEADER,
+  type LimitHeader,
+  readRequestLimit,
+  SEARCH_KEY_LIMIT_HEADER,
+} from "@mobilecoin-ts/wire/internal";
 import type { CallOptions, EnclaveCall } from "./enclave-call.ts";
 import { LedgerClient } from "./ledger-client.ts";
 
@@ -36,7 +41,7 @@ export function connectFog(view: FogEndpoint, ledger: FogEndpoint): FogServices 
 /** Returns a caller for Fog view's `Query` method, with a dedicated session. */
 export function viewQuery(endpoint: FogEndpoint): EnclaveCall {
   const { auth, query } = createClient(FogViewAPI, endpoint.transport);
-  return callIn(new AttestedConnection({ ...endpoint, auth }), query);
+  return openLimitedSession({ ...endpoint, auth }, query, SEARCH_KEY_LIMIT_HEADER).call;
 }
 
 /**
@@ -47,21 +52,7 @@ export function keyImageCheck(
   endpoint: FogEndpoint,
 ): EnclaveCall & { readonly attest: (options: CallOptions) => Promise<unknown> } {
   const { auth, checkKeyImages } = createClient(FogKeyImageAPI, endpoint.transport);
-  // A session exists in only one server process, so its handshake has the right limit even behind a load balancer.
-  let limit: number | undefined;
-  const onHeader = (headers: Headers) => {
-    limit = readKeyImageLimit(headers);
-  };
-  const session = new AttestedConnection({
-    ...endpoint,
-    auth: (request, options) => auth(request, { ...options, onHeader }),
-  });
-  const call: EnclaveCall = (request, options) =>
-    session.ask(
-      () => options?.fitRequest?.(limit) ?? request,
-      (message, callOptions) => checkKeyImages(message, { ...callOptions, onHeader }),
-      options,
-    );
+  const { session, call } = openLimitedSession({ ...endpoint, auth }, checkKeyImages, KEY_IMAGE_LIMIT_HEADER);
   return Object.assign(call, {
     attest: ({ signal }: CallOptions) => session.attest(signal),
   });
@@ -70,9 +61,30 @@ export function keyImageCheck(
 /** Returns a caller for Fog ledger's `GetOutputs` method, with a dedicated session. */
 export function outputQuery(endpoint: FogEndpoint): EnclaveCall {
   const { auth, getOutputs } = createClient(FogMerkleProofAPI, endpoint.transport);
-  return callIn(new AttestedConnection({ ...endpoint, auth }), getOutputs);
+  const session = new AttestedConnection({ ...endpoint, auth });
+  return (request, options) => session.ask(request, getOutputs, options);
 }
 
-function callIn(session: AttestedConnection, call: Parameters<AttestedConnection["ask"]>[1]): EnclaveCall {
-  return (request, options) => session.ask(request, call, options);
+/** Returns a session, and a caller for `method` that fits each request to the limit that the server states in `header`. */
+function openLimitedSession(
+  { auth, ...endpoint }: FogEndpoint & Required<Pick<AttestedConnectionOptions, "auth">>,
+  method: Parameters<AttestedConnection["ask"]>[1],
+  header: LimitHeader,
+): { readonly session: AttestedConnection; readonly call: EnclaveCall } {
+  // A session exists in only one server process, so its handshake has the right limit even behind a load balancer.
+  let limit: number | undefined;
+  const onHeader = (headers: Headers) => {
+    limit = readRequestLimit(headers, header);
+  };
+  const session = new AttestedConnection({
+    ...endpoint,
+    auth: (request, options) => auth(request, { ...options, onHeader }),
+  });
+  const call: EnclaveCall = (request, options) =>
+    session.ask(
+      () => options?.fitRequest?.(limit) ?? request,
+      (message, callOptions) => method(message, { ...callOptions, onHeader }),
+      options,
+    );
+  return { session, call };
 }

@@ -6,8 +6,8 @@ export interface CallOptions {
 
 interface EnclaveCallOptions extends CallOptions {
   /**
-   * @internal Returns the request to send instead, given the limit of key images that the session's server has stated. It
-   * is called before each attempt, because a retry may reach another server.
+   * @internal Returns the request to send instead, given the limit of key images or search keys that the session's server
+   * has stated. It is called once before each attempt, because a retry may reach another server.
    */
   readonly fitRequest?: ((limit: number | undefined) => EnclaveRequest) | undefined;
 }

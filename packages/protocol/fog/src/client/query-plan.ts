@@ -1,8 +1,14 @@
 import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { UserRng } from "./user-rng.ts";
 
-/** The maximum number of search keys per query. */
-const MAX_SEARCH_KEYS = 500;
+/**
+ * The number of search keys per query that every server accepts, because the reference's client sends as many. A lower
+ * stated limit is invalid: smaller queries would let a server count a wallet's records more precisely.
+ */
+const DEFAULT_LIMIT = 500;
+
+/** The maximum number of search keys per query, even if the server states a higher limit. The response has 2.3 MB. */
+const MAX_SEARCH_KEYS = 4000;
 
 /** The minimum number of search keys per user in a query. With two, finding one record needs no follow-up query. */
 const MIN_SEARCH_KEYS = 2;
@@ -15,15 +21,27 @@ const MIN_SEARCH_KEYS = 2;
 const CATCH_UP = { blocks: 100n, searchKeys: 32, changeSearchKeys: 8 };
 
 /** The number of search keys that one user contributes to a query. */
-interface Share {
+export interface Share {
   readonly user: UserRng;
   readonly count: number;
+}
+
+/** The contents of one query. */
+export interface PlannedQuery {
+  /** The contents that every server accepts. */
+  readonly shares: readonly Share[];
+  /**
+   * Returns the contents to send instead, given the server's stated limit. Call it once before each attempt. It is undefined
+   * if no limit would change the query.
+   */
+  readonly resize?: (limit: number | undefined) => readonly Share[];
 }
 
 /**
  * Chooses the sizes of one poll's Fog view queries. Every user is first queried with a fixed number of search keys.
  * The users that may have more records then share follow-up queries, whose sizes do not depend on how many users those
- * are.
+ * are. Only a search that has outgrown a follow-up query of the default limit uses a higher one, so a wallet with few
+ * records sends equal queries to all servers.
  */
 export class QueryPlan {
   readonly #queried = new Set<UserRng>();
@@ -32,6 +50,9 @@ export class QueryPlan {
   readonly #followedCount: number;
   /** The number of search keys in all initial queries, or in the last follow-up query. */
   #size = 0;
+  /** Whether a follow-up query has reached the default limit. */
+  #isLongSearch = false;
+  #maxSize = MAX_SEARCH_KEYS;
 
   /**
    * @param expectedRecords The number of records that one user can have without causing a follow-up query.
@@ -47,15 +68,15 @@ export class QueryPlan {
   }
 
   /** Returns the contents of the next query, given the users that may have more records. */
-  next(users: readonly UserRng[]): readonly Share[] {
+  next(users: readonly UserRng[]): PlannedQuery {
     const unqueried = users.filter((user) => !this.#queried.has(user));
-    return unqueried.length > 0 ? this.#initial(unqueried) : this.#followUp(users);
+    return unqueried.length > 0 ? { shares: this.#initial(unqueried) } : this.#followUp(users);
   }
 
   #initial(users: readonly UserRng[]): readonly Share[] {
     const extra = this.#followedCount;
-    const group = users.slice(0, Math.floor(MAX_SEARCH_KEYS / (this.#minCount + extra)));
-    const count = Math.min(this.#initialCount, Math.floor(MAX_SEARCH_KEYS / group.length) - extra);
+    const group = users.slice(0, Math.floor(DEFAULT_LIMIT / (this.#minCount + extra)));
+    const count = Math.min(this.#initialCount, Math.floor(DEFAULT_LIMIT / group.length) - extra);
     for (const user of group) this.#queried.add(user);
     const shares = group.map((user) => ({
       user,
@@ -67,11 +88,27 @@ export class QueryPlan {
     return shares;
   }
 
-  #followUp(users: readonly UserRng[]): readonly Share[] {
-    const size = Math.min(2 * this.#size, MAX_SEARCH_KEYS);
-    this.#size = size;
-    const group = users.slice(0, size / MIN_SEARCH_KEYS);
-    // These counts differ by at most one and add up to `size`.
-    return group.map((user, i) => ({ user, count: Math.floor((size + i) / group.length) }));
+  #followUp(users: readonly UserRng[]): PlannedQuery {
+    const doubled = 2 * this.#size;
+    this.#size = Math.min(doubled, DEFAULT_LIMIT);
+    const shares = divideKeys(this.#size, users);
+    if (!this.#isLongSearch) {
+      this.#isLongSearch = this.#size === DEFAULT_LIMIT;
+      return { shares };
+    }
+
+    const resize = (limit = DEFAULT_LIMIT) => {
+      // The previous attempt has failed, perhaps because the link is too slow for a response of that size.
+      if (this.#size > DEFAULT_LIMIT) this.#maxSize = Math.floor(this.#size / 2);
+      this.#size = Math.max(DEFAULT_LIMIT, Math.min(doubled, limit, this.#maxSize));
+      return divideKeys(this.#size, users);
+    };
+    return { shares, resize };
   }
+}
+
+/** Returns shares that differ by at most one key and add up to `size`, for as many users as fit. */
+function divideKeys(size: number, users: readonly UserRng[]): readonly Share[] {
+  const group = users.slice(0, size / MIN_SEARCH_KEYS);
+  return group.map((user, i) => ({ user, count: Math.floor((size + i) / group.length) }));
 }

@@ -24,6 +24,11 @@ export interface ViewReply extends Omit<ViewAnswer, "results" | "formerResults">
   readonly outcomes: ReadonlyMap<string, SearchOutcome>;
 }
 
+export interface ViewCallOptions extends CallOptions {
+  /** @internal Returns the search keys to send instead, given the server's stated limit. The last result is the one sent. */
+  readonly fitKeys?: ((limit: number | undefined) => readonly Uint8Array[]) | undefined;
+}
+
 /**
  * Queries Fog view (06 section 2.13).
  *
@@ -32,10 +37,18 @@ export interface ViewReply extends Omit<ViewAnswer, "results" | "formerResults">
 export async function queryView(
   call: EnclaveCall,
   { searchKeys, ...aad }: ViewQuery & ViewQueryAad,
-  options?: CallOptions,
+  options?: ViewCallOptions,
 ): Promise<ViewReply> {
-  const request = { plaintext: viewQueryCodec.encode({ searchKeys }), aad: viewQueryAadCodec.encode(aad) };
-  const { results, formerResults, ...reply } = decodeResponse(viewAnswerCodec, await call(request, options));
+  const encode = (keys: readonly Uint8Array[]) => ({
+    plaintext: viewQueryCodec.encode({ searchKeys: keys }),
+    aad: viewQueryAadCodec.encode(aad),
+  });
+  const fitKeys = options?.fitKeys;
+  const response = await call(
+    encode(searchKeys),
+    fitKeys ? { signal: options?.signal, fitRequest: (limit) => encode(fitKeys(limit)) } : options,
+  );
+  const { results, formerResults, ...reply } = decodeResponse(viewAnswerCodec, response);
   // Older servers return only the legacy format.
   const outcomes =
     results.length > 0
