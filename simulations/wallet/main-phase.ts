@@ -5,6 +5,7 @@ import { withdrawConcurrently } from "./actors/concurrent-merges.ts";
 import { exchangeGift } from "./actors/gifts.ts";
 import type { Invoices } from "./actors/invoices.ts";
 import { runKeylessApp } from "./actors/keyless-app.ts";
+import { mergeInRounds } from "./actors/merge-rounds.ts";
 import { payOffline } from "./actors/offline-signing.ts";
 import {
   adopt,
@@ -52,6 +53,7 @@ export async function runMainPhase(cast: Cast): Promise<void> {
 function operationsOf(cast: Cast): Action[] {
   const { random, plan } = cast.world;
   if (plan.features.has("concurrentMerges")) return [() => withdrawConcurrently(cast)];
+  if (plan.features.has("mergeRounds")) return [() => mergeInRounds(cast)];
   const run = (program: Program, operation: Operation) =>
     program.run(async (session) => {
       await operation(session, cast.invoices);

@@ -6,6 +6,7 @@ import {
   MAIN_COINS,
   NON_FOG_COINS,
   PARTNER_COINS,
+  ROUND_COINS,
   SAVINGS_COINS,
   SECOND_TOKEN_COINS,
 } from "./world/fixtures.ts";
@@ -53,7 +54,10 @@ const FEATURE_ODDS = {
 /** The odds of a run with only concurrent payments that need merges. It has no faults, so every payment must succeed. */
 const CONCURRENT_MERGES_ODDS = 25;
 
-export type Feature = keyof typeof FEATURE_ODDS | "concurrentMerges";
+/** The odds of a run with only one round of merges, which crashes and faults interrupt. */
+const MERGE_ROUNDS_ODDS = 25;
+
+export type Feature = keyof typeof FEATURE_ODDS | "concurrentMerges" | "mergeRounds";
 
 const FEATURES = Object.keys(FEATURE_ODDS).filter(
   (name): name is keyof typeof FEATURE_ODDS => name in FEATURE_ODDS,
@@ -77,10 +81,11 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
   const random = new FuzzRandom(seed, 0);
   const hasFog = random.once(3);
   const features = new Set<Feature>(FEATURES.filter((feature) => random.once(FEATURE_ODDS[feature])));
-  if (new FuzzRandom(seed, 5).once(CONCURRENT_MERGES_ODDS)) {
-    const kept = [...features].filter((feature) =>
-      ["secondProcess", "paged", "softReservations"].includes(feature),
-    );
+  const merging = new FuzzRandom(seed, 5);
+  const kept = [...features].filter((feature) =>
+    ["secondProcess", "paged", "softReservations"].includes(feature),
+  );
+  if (merging.once(CONCURRENT_MERGES_ODDS)) {
     return {
       hasRealProofs,
       hasFog,
@@ -88,6 +93,16 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
       faults: [],
       funds: FRAGMENTED_COINS,
       tombstoneDistance: 50n,
+    };
+  }
+  if (merging.once(MERGE_ROUNDS_ODDS)) {
+    return {
+      hasRealProofs,
+      hasFog,
+      features: new Set(["mergeRounds", "crashes", ...kept]),
+      faults: merging.once(2) ? FAULTS.filter(() => merging.once(4)) : [],
+      funds: ROUND_COINS,
+      tombstoneDistance: BigInt(5 + merging.below(5)),
     };
   }
   // A series matters most between devices, in particular if Fog cannot find the payments of one of them.

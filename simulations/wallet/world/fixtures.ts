@@ -53,6 +53,8 @@ export const TOP_UP_COINS = [coin(MAIN, 0n), coin(MAIN, 1n)];
 export const CHAT_COINS = CHAT_ACCOUNTS.flatMap(({ main }) => coins(3, main, 0n));
 /** More outputs than one transaction can spend on this small ledger. */
 export const FRAGMENTED_COINS = coins(18, MAIN, 0n);
+/** With the adversaries' funds, the ledger has 44 outputs, so that a transaction has four inputs throughout a round of merges. */
+export const ROUND_COINS = FRAGMENTED_COINS.slice(0, 12);
 export const CHAT_SECOND_TOKEN_COINS = CHAT_ACCOUNTS.flatMap(({ main }) => coins(1, main, 1n));
 /** Enough outputs for the first chat account to make two payments that each need a merge. */
 export const CHAT_MERGE_COINS = CHAT_ACCOUNTS.slice(0, 1).flatMap(({ main }) => coins(34, main, 0n));

@@ -17,7 +17,7 @@ export interface MergeForProps {
   readonly onMerged: () => void;
 }
 
-/** Merges the account's outputs until an amount can be paid. Leaving the page stops merging after the current step. */
+/** Merges the account's outputs until an amount can be paid. Leaving the page sends no further step. */
 export function MergeFor({ amount, cost, back, onBack, onMerged }: MergeForProps) {
   const { wallet, isLedgerDevice } = useAccount();
   const { disclosures, network } = useSession();

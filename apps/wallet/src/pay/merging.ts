@@ -6,7 +6,7 @@ import { type FailureReason, failureReasonOf } from "../errors/transfers/failure
 /** The progress of merging an account's outputs. */
 export type MergeState =
   | { readonly is: "idle" }
-  /** `left` is the number of remaining steps, including the current one. */
+  /** `done` is the number of confirmed steps, and `left` is the number of pending and remaining ones. */
   | { readonly is: "merging"; readonly done: number; readonly left: number; readonly isStopping: boolean }
   /** Completed steps remain merged, and merging can be resumed. */
   | { readonly is: "stopped"; readonly done: number }
@@ -56,28 +56,46 @@ export class Merging {
   }): Promise<void> {
     const { maxFee, maxSteps = Number.POSITIVE_INFINITY, ...target } = goal;
     let done = completedSteps(this.#state.value);
+    let sent = done;
+    let total = done + 1;
+    let failure: FailureReason | undefined;
     const isStopping = () => this.#state.value.is === "merging" && this.#state.value.isStopping;
-    this.#state.value = { is: "merging", done, left: 1, isStopping: false };
-    const merge = async () => {
-      for await (const step of this.#wallet.merge(target)) {
-        if (isStopping() || done >= maxSteps) return this.#setState({ is: "stopped", done });
-        if (step.fee > maxFee) return this.#setState({ is: "failed", done, reason: "feeChanged" });
-        this.#setState({ is: "merging", done, left: step.stepsLeft, isStopping: false });
-        const payment = await step.approve();
-        await payment.confirmed();
-        done += 1;
-      }
-      // If the user left during the last step, the payment that needed the merge must not continue.
-      this.#setState(isStopping() ? { is: "stopped", done } : { is: "merged" });
+    const showProgress = () =>
+      this.#setState({ is: "merging", done, left: total - done, isStopping: isStopping() });
+    const fail = (error: unknown) => {
+      failure ??= failureReasonOf(error);
     };
-    try {
-      await (this.#device?.use(merge) ?? merge());
-    } catch (error) {
-      this.#setState({ is: "failed", done, reason: failureReasonOf(error) });
-    }
+    const confirmations: Promise<void>[] = [];
+
+    /** Returns whether the goal was reached. It does not wait for a step's confirmation, so that a round shares one wait. */
+    const approveSteps = async () => {
+      for await (const step of this.#wallet.merge(target)) {
+        if (isStopping() || sent >= maxSteps) return false;
+        if (step.fee > maxFee) failure ??= "feeChanged";
+        if (failure !== undefined) return false;
+        total = sent + step.stepsLeft;
+        showProgress();
+        const payment = await step.approve();
+        sent += 1;
+        const countConfirmed = () => {
+          done += 1;
+          showProgress();
+        };
+        confirmations.push(payment.confirmed().then(countConfirmed, fail));
+      }
+      return true;
+    };
+    // An expired step is signed again, so the device stays in use until all have ended.
+    const merge = () => approveSteps().finally(() => Promise.all(confirmations));
+
+    showProgress();
+    const isMerged = await (this.#device?.use(merge) ?? merge()).catch(fail);
+    if (failure !== undefined) this.#setState({ is: "failed", done, reason: failure });
+    // If the user left during the last step, the payment that needed the merge must not continue.
+    else this.#setState(isMerged && !isStopping() ? { is: "merged" } : { is: "stopped", done });
   }
 
-  /** Stops merging after the current step. */
+  /** Sends no further step, and stops once the pending ones have ended. */
   stop(): void {
     const state = this.#state.value;
     if (state.is === "merging") this.#setState({ ...state, isStopping: true });

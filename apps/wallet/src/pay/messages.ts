@@ -107,7 +107,7 @@ export const messages = defineMessages("pay", {
   merging: (done: string, total: string) => `Merging: ${done} of ${total} complete`,
   mergingAdvice: "Keep this page open. You can stop at any time without losing progress.",
   stop: "Stop",
-  stopping: "Stopping after this transaction",
+  stopping: "Stopping after pending transactions",
   mergeStopped: "Merging stopped",
   mergeProgress: (done: number) =>
     done === 1

@@ -152,6 +152,28 @@ test("stopping during the last merge does not continue the payment", async () =>
   expect(merging.state.value).toEqual({ is: "stopped", done: 1 });
 });
 
+test("merging sends a round without waiting, and counts only confirmed steps", async () => {
+  ledger.fund(AccountKey.random().defaultSubaddress, Array<bigint>(176).fill(1n));
+  fund(Array<bigint>(40).fill(MOB));
+  const { wallet } = await openTab();
+  const merging = new Merging(wallet);
+  const { atOnce } = await wallet.maxSpendable(0n);
+  const held = new Map<string, Parameters<typeof ledger.propose>[0]>();
+  const propose = ledger.propose.bind(ledger);
+  const isFull = Promise.withResolvers<void>();
+  ledger.propose = async (tx) => {
+    if (held.set(String(tx.prefix.outputs[0]?.publicKey), tx).size === 2) isFull.resolve();
+    return { accepted: true, blockCount: 0n };
+  };
+  const run = merging.run({ amount: atOnce + 20n * MOB, tokenId: 0n, maxFee: MOB, maxSteps: 2 });
+  await isFull.promise;
+  expect(merging.state.value).toMatchObject({ is: "merging", done: 0, left: 2 });
+  merging.stop();
+  for (const tx of held.values()) await propose(tx);
+  await run;
+  expect(merging.state.value).toEqual({ is: "stopped", done: 2 });
+});
+
 test("a payment that is confirmed offline stores nothing, and keeps its draft", async () => {
   const { review, wallet, flow, session } = await openTab();
   const shown = await review();

@@ -193,7 +193,7 @@ export const pay: Pick<
     mergingAdvice:
       "Lass diese Seite geöffnet. Du kannst jederzeit anhalten, ohne den Fortschritt zu verlieren.",
     stop: "Anhalten",
-    stopping: "Wird nach dieser Transaktion angehalten",
+    stopping: "Wird nach den ausstehenden Transaktionen angehalten",
     mergeStopped: "Bündeln angehalten",
     mergeProgress: (done) =>
       `${done === 1 ? "1 Transaktion wurde" : `${done} Transaktionen wurden`} abgeschlossen. Das gebündelte Guthaben bleibt abzüglich der Netzwerkgebühren auf deinem Konto.`,

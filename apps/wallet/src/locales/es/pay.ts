@@ -192,7 +192,7 @@ export const pay: Pick<
     mergingAdvice:
       "Mantén esta página abierta. Puedes detener el proceso cuando quieras sin perder lo avanzado.",
     stop: "Detener",
-    stopping: "Se detendrá tras esta transacción",
+    stopping: "Se detendrá tras las transacciones pendientes",
     mergeStopped: "Consolidación detenida",
     mergeProgress: (done) =>
       `${done === 1 ? "Se completó 1 transacción" : `Se completaron ${done} transacciones`}. Los fondos consolidados siguen en tu cuenta, menos las comisiones de red.`,

@@ -198,7 +198,7 @@ export const pay: Pick<
     merging: (done, total) => `Regroupement : ${done} sur ${total}`,
     mergingAdvice: "Gardez cette page ouverte. Vous pouvez arrêter à tout moment sans perdre la progression.",
     stop: "Arrêter",
-    stopping: "Arrêt après cette transaction",
+    stopping: "Arrêt après les transactions en attente",
     mergeStopped: "Regroupement arrêté",
     mergeProgress: (done) =>
       `${done} ${done < 2 ? "transaction effectuée" : "transactions effectuées"}. Les fonds regroupés restent sur votre compte, déduction faite des frais de réseau.`,

@@ -182,7 +182,7 @@ export const pay: Pick<
     merging: (done, total) => `Agrupando saldo: ${done} de ${total}`,
     mergingAdvice: "Mantenha esta página aberta. Você pode parar quando quiser, sem perder o progresso.",
     stop: "Parar",
-    stopping: "Parando após esta transação",
+    stopping: "Parando após as transações pendentes",
     mergeStopped: "Agrupamento interrompido",
     mergeProgress: (done) =>
       `${done === 1 ? "1 transação foi concluída" : `${done} transações foram concluídas`}. O saldo agrupado continua na sua conta, descontadas as taxas de rede.`,

@@ -1,13 +1,28 @@
 /**
- * Sends a payment after its approved merges. Any number of these calls can run on one store: a merge that loses its inputs
+ * Sends a payment after its approved merges. An approval is used up by each merge that has landed or still can, and a round
+ * never has more merges than approvals remain. Any number of these calls can run on one store: a merge that loses its inputs
  * is planned again without using up an approval, and a lease keeps the merged outputs for their payment (see `MergeLeases`).
  */
 import { bytesToHex, readU64le } from "@mobilecoin-ts/crypto";
 import { SdkError } from "../error.ts";
 import { keepRenewing } from "./calls/call-claim.ts";
 import type { PaymentContext } from "./context.ts";
-import { failureOf, liveAttempts, type PaymentRecord, requireNotStopped } from "./journal/state.ts";
-import { findNextMerge, hasLostInputs, mergeIntent, type NextMerge } from "./merge.ts";
+import {
+  failureOf,
+  findOutcome,
+  liveAttempts,
+  type PaymentRecord,
+  requireNotStopped,
+} from "./journal/state.ts";
+import {
+  findNextRound,
+  hasLostInputs,
+  isInProgress,
+  type MergeNeed,
+  type MergeRound,
+  mergeIntent,
+  sendMerge,
+} from "./merge.ts";
 import type { WaitOptions } from "./model/prepared-payment.ts";
 import type { Payment } from "./payment.ts";
 import type { Intent } from "./plan/intent.ts";
@@ -15,20 +30,18 @@ import type { Intent } from "./plan/intent.ts";
 interface MergingCall {
   /** The number of approved merges. */
   readonly merges: number;
+  /** The ids of the merges that earlier calls may have sent with the same approval. */
+  readonly earlierIds?: readonly string[];
   readonly waiting: WaitOptions;
-  /**
-   * Sends a merge, waits for its end, and returns whether it may have landed.
-   *
-   * @param remaining The number of approved merges that have not landed, including this one.
-   */
-  readonly sendMerge: (merge: Intent, remaining: number) => Promise<boolean>;
+  /** Runs before a merge is built. If it throws, that merge and the later ones are not sent. */
+  readonly beforeMerge: (id: string) => Promise<void> | void;
   readonly pay: () => Promise<Payment>;
 }
 
 /**
  * Merges outputs until one transaction can pay the intent, and then pays it. At most `call.merges` merges land.
  *
- * @throws SdkError Any error from `findNextMerge` or from the call's functions.
+ * @throws SdkError Any error from `findNextRound`, from a merge or from the call's functions.
  */
 export async function mergeAndPay(core: PaymentContext, intent: Intent, call: MergingCall): Promise<Payment> {
   const { journal, mergeLeases, tracker } = core.pipeline;
@@ -40,15 +53,24 @@ export async function mergeAndPay(core: PaymentContext, intent: Intent, call: Me
   // Another process may stop the payment, and no merge may cost a fee after that.
   const authorize = async () => requireNotStopped(await journal.findOrNew(intent), intent);
   let renewing: Promise<void> | undefined;
+  let previous: MergeRound | undefined;
+  const uncounted = [...(call.earlierIds ?? [])];
   try {
     for (let remaining = call.merges; ; ) {
+      for (const id of uncounted.splice(0)) {
+        if (await mayHaveLanded(core, id, call.waiting)) remaining = Math.max(0, remaining - 1);
+      }
+
       const { blockCount } = core.source.outputs;
-      const next = await findMergeFor(core, intent, call.waiting, remaining);
+      const next = await findMergeFor(core, intent, call.waiting, { maxMerges: remaining, previous });
+      previous = next;
       try {
         if (next === undefined) return await awaitConflict(core, await call.pay(), call.waiting);
         await renew();
         renewing ??= keepRenewing(core.clock, renew, AbortSignal.any([ended.signal, tracker.closing]));
-        if (await call.sendMerge({ ...mergeIntent(core, next, defragId), authorize }, remaining)) remaining--;
+        const merges = next.merges.map((merge) => ({ ...mergeIntent(core, merge, defragId), authorize }));
+        uncounted.push(...merges.map(({ id }) => id));
+        await sendRound(core, merges, call);
       } catch (error) {
         // Another payment may have taken the planned outputs. Without a new block, the same plan would follow.
         const isOvertaken = needsNewPlan(error) && core.source.outputs.blockCount > blockCount;
@@ -61,6 +83,42 @@ export async function mergeAndPay(core: PaymentContext, intent: Intent, call: Me
     const released = renewing?.then(() => mergeLeases.release(intent.id)).catch(() => {});
     if (!tracker.closing.aborted) await released;
   }
+}
+
+/**
+ * Sends merges in order, and builds each one while the previous one is being proposed. A signer therefore has one prompt at a
+ * time, and a node has two proposals. After a failure, it starts no further merge, and throws once the started ones have a result.
+ */
+async function sendRound(core: PaymentContext, merges: readonly Intent[], call: MergingCall): Promise<void> {
+  const sends: Promise<Payment>[] = [];
+  let hasFailed = false;
+  try {
+    for (const merge of merges) {
+      await sends.at(-2);
+      await call.beforeMerge(merge.id);
+      if (hasFailed) break;
+      const signed = Promise.withResolvers<void>();
+      const send = sendMerge(core, { ...merge, beforeStoring: async () => signed.resolve() }, call.waiting);
+      send.catch(() => {
+        hasFailed = true;
+      });
+      sends.push(send);
+      await Promise.race([signed.promise, send]);
+    }
+  } finally {
+    await Promise.allSettled(sends);
+  }
+  await Promise.all(sends);
+}
+
+/** Waits while a merge is in progress, and returns whether it has landed or still can. An error has the merge's own id. */
+function mayHaveLanded(core: PaymentContext, id: string, waiting: WaitOptions): Promise<boolean> {
+  const { pipeline } = core;
+  return core.runSpendingCall({ id, signal: waiting.signal }, async () => {
+    if ((await pipeline.journal.find(id)) === undefined) return false;
+    const record = await pipeline.waitForEnd(id, waiting, (latest) => !isInProgress(latest));
+    return findOutcome(record) !== "unpaid";
+  });
 }
 
 /**
@@ -92,19 +150,23 @@ export async function awaitConflict(
   return payment;
 }
 
-/** Works like `findNextMerge`, but returns undefined if the intent's key has a transaction or has paid. */
+/** Works like `findNextRound`, but returns undefined if the intent's key has a transaction or has paid. */
 export async function findMergeFor(
   core: PaymentContext,
   intent: Intent,
   waiting: WaitOptions,
-  maxMerges = Number.POSITIVE_INFINITY,
-): Promise<NextMerge | undefined> {
+  progress: Pick<MergeNeed, "maxMerges" | "previous"> = {},
+): Promise<MergeRound | undefined> {
   const { journal, drafter } = core.pipeline;
   if (!needsInputs(await journal.findOrNew(intent))) return undefined;
   const { id, terms, fee, maxFee } = intent;
   // The check follows the plan's sync, because another process or device may have made the payment with the funds.
   const isStillNeeded = async () => needsInputs(await drafter.check(intent));
-  return findNextMerge(core, { id, terms, fee, maxFee, maxMerges, isCheapest: true, isStillNeeded }, waiting);
+  return findNextRound(
+    core,
+    { ...progress, id, terms, fee, maxFee, isCheapest: true, isStillNeeded },
+    waiting,
+  );
 }
 
 /** Returns whether a payment has failed because its funds are spread over too many outputs, or because it lost an input. */

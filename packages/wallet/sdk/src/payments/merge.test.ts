@@ -27,7 +27,7 @@ test("merging reports the cost of each step, and makes the amount payable in one
   }
   expect(steps).toMatchObject([
     { stepsLeft: 2, outputs: 3, amount: 3n * MOB, fee: FEE },
-    { stepsLeft: 1, outputs: 3, amount: 5n * MOB - FEE, fee: FEE },
+    { stepsLeft: 1, outputs: 3, amount: 3n * MOB, fee: FEE },
   ]);
   expect((await wallet.quote(goal)).merges).toBe(0);
   const merged = { kind: "merge", fee: { value: FEE }, balanceChanges: [{ value: -FEE }] };

@@ -3,6 +3,7 @@ import { abortable } from "@mobilecoin-ts/runtime";
 import { DefragmentationMemoBuilder, RING_SIZE } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
+import type { NetworkState } from "../network/ledger-access.ts";
 import type { PaymentContext } from "./context.ts";
 import type { PaymentRecord } from "./journal/state.ts";
 import { type AmountLike, amountWithToken, readValue } from "./model/arguments.ts";
@@ -14,8 +15,9 @@ import { sumOf } from "./plan/inputs.ts";
 import type { Intent } from "./plan/intent.ts";
 import { readDefragId } from "./plan/merge-leases.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
-import { type Conditions, planMerges } from "./plan/output-planner.ts";
-import { requireAcceptableFee } from "./plan/planner.ts";
+import { type Conditions, MAX_ROUND_MERGES, planMerges, planRound } from "./plan/output-planner.ts";
+import { minimumFeeOf, requireAcceptableFee } from "./plan/planner.ts";
+import { RoundReads } from "./plan/round-reads.ts";
 import { isShortfall } from "./plan/shortfall.ts";
 
 export interface MergeGoal {
@@ -43,7 +45,8 @@ export interface MergeStep {
   /** The fee in smallest units, which is deducted from the merged value. */
   readonly fee: bigint;
   /**
-   * Sends the merge. The wallet tracks it to completion even if the caller requests no further steps. If a concurrent call
+   * Sends the merge, and resolves when a node has accepted it. The wallet tracks it to completion even if the caller requests
+   * no further steps. If a concurrent call
    * has spent the step's outputs, it merges other outputs for at most the same fee, or returns the concurrent merge that
    * has reached the goal. Throws the same errors as `OpenWallet.pay`.
    */
@@ -67,32 +70,45 @@ export async function* mergeSteps(
   };
   const defragId = readU64le(core.random(8));
 
-  for (;;) {
+  for (let previous: MergeRound | undefined; ; ) {
     const position = await core.pipeline.journal.count();
-    const planned = await findNextMerge(core, need, waiting);
-    if (planned === undefined) return;
-    const { inputs, blockCount, ...step } = planned;
-    let plan = planned;
-    const send = () => sendMerge(core, mergeIntent(core, plan, defragId), waiting);
+    const round = await findNextRound(core, { ...need, previous }, waiting);
+    if (round === undefined) return;
+    previous = round;
+    const { fee, blockCount } = round;
     // The caller of a concurrent merge is about to spend its output.
     const isForeign = (output: WalletTxOut) =>
-      output.blockIndex >= blockCount && readDefragId(output) !== undefined;
-    const replace = async (error: unknown): Promise<Payment> => {
-      if (!hasLostInputs(error)) throw error;
-      const next = await findNextMerge(core, { ...need, maxFee: step.fee, isForeign }, waiting);
-      if (next === undefined) return (await findPaidMerge(core, tokenId, position)) ?? Promise.reject(error);
-      plan = next;
-      return send().catch(replace);
-    };
-    let approved: Promise<Payment> | undefined;
-    const approve = () => {
-      // A repeated approval keeps its inputs, because the earlier merge may be the one that has spent them.
-      approved = approved?.catch(send) ?? send().catch(replace);
-      return approved;
-    };
-    yield { ...step, outputs: inputs.length, approve };
-    if (approved === undefined) return;
-    await approved;
+      output.blockIndex >= blockCount && (readDefragId(output) ?? defragId) !== defragId;
+    const sent: string[] = [];
+    let isReplaced = false;
+
+    for (const planned of round.merges) {
+      let merge = planned;
+      const send = () => sendMerge(core, mergeIntent(core, merge, defragId), waiting);
+      const replace = async (error: unknown): Promise<Payment> => {
+        if (!hasLostInputs(error)) throw error;
+        isReplaced = true;
+        const [next] =
+          (await findNextRound(core, { ...need, maxFee: fee, isForeign }, waiting))?.merges ?? [];
+        if (next === undefined)
+          return (await findPaidMerge(core, tokenId, position, sent)) ?? Promise.reject(error);
+        merge = next;
+        return send().catch(replace);
+      };
+      let approved: Promise<Payment> | undefined;
+      const approve = () => {
+        // A repeated approval keeps its inputs, because the earlier merge may be the one that has spent them.
+        approved = approved?.catch(send) ?? send().catch(replace);
+        return approved;
+      };
+      const { inputs } = planned;
+      const stepsLeft = round.stepsLeft - sent.length;
+      yield { stepsLeft, outputs: inputs.length, tokenId, amount: sumOf(inputs), fee, approve };
+      if (approved === undefined) return;
+      sent.push((await approved).id);
+      // The replacement belongs to another plan, so the rest of this round is outdated.
+      if (isReplaced) break;
+    }
   }
 }
 
@@ -106,20 +122,31 @@ export function hasLostInputs(error: unknown): boolean {
   return error instanceof SdkError && error.is("SpentByAnotherPayment");
 }
 
-/** Returns the token's latest paid merge among the payments that the journal has stored from `position` on. */
+/** Returns the token's latest paid merge among the payments that the journal has stored from `position` on, apart from `own`. */
 async function findPaidMerge(
   core: PaymentContext,
   tokenId: bigint,
   position: number,
+  own: readonly string[],
 ): Promise<Payment | undefined> {
   const { journal } = core.pipeline;
   const { records } = await journal.list(position, (await journal.count()) - position);
-  const merge = records.findLast(({ terms, state }) => isMergeOf(terms, tokenId) && state.kind === "paid");
+  const merge = records.findLast(
+    ({ id, terms, state }) => isMergeOf(terms, tokenId) && state.kind === "paid" && !own.includes(id),
+  );
   return merge && new Payment(await journal.read(merge.id), core);
 }
 
 function isMergeOf(terms: PaymentTerms, tokenId: bigint): boolean {
   return terms.purpose === "merge" && terms.tokenId === tokenId;
+}
+
+/** Returns the number of merges that are waiting or pending, in one token or in all. */
+export function countMerging({ pipeline }: Pick<PaymentContext, "pipeline">, tokenId?: bigint): number {
+  const open = [...pipeline.journal.open.values()];
+  return open.filter(
+    (record) => isMergeOf(record.terms, tokenId ?? record.terms.tokenId) && isInProgress(record),
+  ).length;
 }
 
 /** Selects the inputs of a move among the outputs that no open payment uses. An empty result sends nothing. */
@@ -138,8 +165,7 @@ export async function moveOutputs(
     return { inputs: select(planner.listUnused(tokenId), conditions), fee: conditions.fee };
   }, waiting.signal);
   if (inputs.length === 0) return undefined;
-  const plan = { inputs, tokenId, amount: sumOf(inputs), fee };
-  const merge = mergeIntent(core, plan, readU64le(core.random(8)));
+  const merge = mergeIntent(core, { inputs, tokenId, fee }, readU64le(core.random(8)));
   const id = `move ${merge.id}`;
   const requireInputs = () => {
     if (journal.open.has(id)) return inputs;
@@ -156,13 +182,21 @@ export function isMoveId(id: string): boolean {
   return /^move merge [0-9a-f]{32}$/.test(id);
 }
 
-export interface NextMerge extends Pick<MergeStep, "stepsLeft" | "tokenId" | "amount" | "fee"> {
+interface PlannedMerge extends Pick<MergeStep, "tokenId" | "fee">, Pick<Intent, "hasSuccessor"> {
   readonly inputs: readonly WalletTxOut[];
-  /** The synced block count at which the merge was planned. */
-  readonly blockCount: bigint;
+  readonly reads?: RoundReads;
 }
 
-function isInProgress({ state: { kind } }: PaymentRecord): boolean {
+/** Merges with disjoint inputs, none of which has to wait for another. */
+export interface MergeRound extends Pick<MergeStep, "stepsLeft" | "fee"> {
+  /** The next merges. There is at least one, and there are at most `stepsLeft`. */
+  readonly merges: readonly PlannedMerge[];
+  /** The synced block count at which the round was planned. */
+  readonly blockCount: bigint;
+  readonly network: NetworkState;
+}
+
+export function isInProgress({ state: { kind } }: PaymentRecord): boolean {
   return kind === "pending" || kind === "waiting";
 }
 
@@ -200,47 +234,72 @@ export interface MergeNeed extends Partial<Pick<Intent, "id" | "fee" | "maxFee">
   readonly isCheapest?: boolean;
   /** See `Planner.findSpared`. */
   readonly isForeign?: (output: WalletTxOut) => boolean;
+  /** The round that was just sent. If the sync that has settled it shows that the need is met, no request follows. */
+  readonly previous?: MergeRound | undefined;
   /** Runs after each plan, even a failed one. If it returns false, no merge is needed. */
   readonly isStillNeeded?: () => Promise<boolean>;
 }
 
 /**
- * Returns the next merge, or undefined if none is needed. It waits for the token's pending merges, and for pending payments
+ * Returns the next round, or undefined if no merge is needed. It waits for the token's pending merges, and for pending payments
  * that hold needed funds.
  *
  * @throws SdkError `UnknownToken`, `FeeTooHigh`, `WouldNeedDefragmentation` if more than `maxMerges` are needed, or
  * `InsufficientFunds`, which is also thrown if the merge fee exceeds the value that merging adds.
  */
-export async function findNextMerge(
+export async function findNextRound(
   core: PaymentContext,
   need: MergeNeed,
   waiting: WaitOptions,
-): Promise<NextMerge | undefined> {
+): Promise<MergeRound | undefined> {
   const { pipeline } = core;
-  for (;;) {
-    await waitForPending(core, (terms) => isMergeOf(terms, need.terms.tokenId), waiting);
+  const { tokenId } = need.terms;
+  for (let waits = 0; ; waits++) {
+    await waitForPending(core, (terms) => isMergeOf(terms, tokenId), waiting);
+    if (await isMetAfterRound(core, need)) return undefined;
+
+    const { signal } = waiting;
+    const reads = core.network.prefetch?.({ addresses: [], chooseTombstone: (count) => count, signal });
+    let isOutdated = false;
     const plan = await pipeline.drafter
-      .exclusively(() => planMerge(core, need), waiting.signal)
+      .exclusively(async () => {
+        const { blockCount } = core.source.outputs;
+        const network = await pipeline.planner.readNetworkState(reads);
+        // A concurrent round has continued, and its outputs may make merges unnecessary. The limit prevents starvation.
+        isOutdated = waits < MAX_ROUND_MERGES && countMerging(core, tokenId) > 0;
+        return planNextRound(core, need, { blockCount, network });
+      }, signal)
       .then((next) => ({ next }))
       .catch((error: unknown) => ({
         error,
         blocker: isShortfall(error) ? pipeline.planner.blockerOf(need) : undefined,
       }));
     if ((await need.isStillNeeded?.()) === false) return undefined;
+    if (isOutdated) continue;
     if ("next" in plan) return plan.next;
     if (plan.blocker === undefined) throw plan.error;
     await pipeline.waitForEnd(plan.blocker, waiting, (record) => !isInProgress(record));
   }
 }
 
-async function planMerge(
-  { pipeline: { planner }, source }: PaymentContext,
+async function isMetAfterRound(core: PaymentContext, need: MergeNeed): Promise<boolean> {
+  if (need.previous === undefined) return false;
+  // The plan that follows a sync reports any error.
+  return planNextRound(core, need, need.previous).then(
+    (round) => round === undefined,
+    () => false,
+  );
+}
+
+async function planNextRound(
+  core: PaymentContext,
   need: MergeNeed,
-): Promise<NextMerge | undefined> {
+  { blockCount, network }: Pick<MergeRound, "blockCount" | "network">,
+): Promise<MergeRound | undefined> {
+  const { planner } = core.pipeline;
   const { terms, maxMerges = Number.POSITIVE_INFINITY } = need;
   const { tokenId, amount } = terms;
-  const { blockCount } = source.outputs;
-  const conditions = await planner.readConditions(tokenId);
+  const conditions = { fee: minimumFeeOf(network, tokenId), txOutCount: network.txOutCount };
   const { fee, txOutCount } = conditions;
   const paymentFee = need.fee ?? fee;
   const spared = await planner.findSpared(need, paymentFee, need.isForeign);
@@ -250,14 +309,15 @@ async function planMerge(
     .sort((a, b) => Number(b.amount.value - a.amount.value));
   const unused = new Set(planner.listUnused(tokenId));
   const listValues = (group: readonly WalletTxOut[]) => group.map(({ amount: { value } }) => value);
+  const target = amount + paymentFee;
   const plans = [largest.filter((output) => unused.has(output)), largest].flatMap((group) => {
-    const plan = planMerges(listValues(group), amount + paymentFee, conditions, { maxInputs: need.outputs });
-    return plan === undefined ? [] : [{ stepsLeft: plan.merges, inputs: group.slice(0, plan.inputs) }];
+    const plan = planMerges(listValues(group), target, conditions, { maxInputs: need.outputs });
+    return plan === undefined ? [] : [{ ...plan, group }];
   });
-  const fewest = Math.min(...plans.map(({ stepsLeft }) => stepsLeft));
+  const fewest = Math.min(...plans.map(({ merges }) => merges));
   if (fewest === 0) return undefined;
 
-  const plan = plans.find(({ stepsLeft }) => stepsLeft === fewest || !need.isCheapest);
+  const plan = plans.find(({ merges }) => merges === fewest || !need.isCheapest);
   if (plan === undefined) {
     if (largest.length > 0) requireRingMembers(RING_SIZE, txOutCount);
     const error = insufficientFunds(
@@ -268,15 +328,25 @@ async function planMerge(
     throw planner.explainShortfall(error, { terms }, blockCount);
   }
   requireAcceptableFee(fee, need);
-  const { stepsLeft: merges, inputs } = plan;
+  const { merges, mergeAmount, group } = plan;
   if (merges > maxMerges) {
     throw new SdkError(
       "WouldNeedDefragmentation",
       `the account's outputs have changed, so the payment needs ${merges} more merges instead of ${maxMerges}; approve a new quote with the same idempotency key`,
-      { data: { tokenId, merges, mergeAmount: sumOf(inputs) - fee, mergeFee: fee } },
+      { data: { tokenId, merges, mergeAmount, mergeFee: fee } },
     );
   }
-  return { ...plan, tokenId, amount: sumOf(inputs), fee, blockCount };
+
+  const sizes = planRound(listValues(group), target, conditions, plan, need.outputs);
+  const reads = new RoundReads(core, network);
+  const round = sizes.map((size, i) => ({
+    inputs: group.splice(0, size),
+    tokenId,
+    fee,
+    reads,
+    hasSuccessor: i + 1 < sizes.length,
+  }));
+  return { merges: round, stepsLeft: merges, fee, blockCount, network };
 }
 
 /**
@@ -284,17 +354,19 @@ async function planMerge(
  * subaddress, where wallets trust their memos (MCIP 61).
  */
 export function mergeIntent(
-  { random }: PaymentContext,
-  { inputs, tokenId, amount, fee }: Omit<NextMerge, "stepsLeft" | "blockCount">,
+  core: PaymentContext,
+  { inputs, tokenId, fee, reads, hasSuccessor }: PlannedMerge,
   defragId: bigint,
 ): Intent {
   return {
-    id: `merge ${bytesToHex(random(16))}`,
+    id: `merge ${bytesToHex(core.random(16))}`,
     // Every attempt spends the same inputs, so a merge needs no lock.
     isUnkeyed: true,
-    terms: { purpose: "merge", tokenId, amount, recipients: [], detail: "" },
+    terms: { purpose: "merge", tokenId, amount: sumOf(inputs), recipients: [], detail: "" },
     fee,
     inputs: () => inputs,
+    hasSuccessor,
+    reuseReads: (signal) => reads?.take(inputs, countMerging(core, tokenId), signal),
     memoBuilder: () => new DefragmentationMemoBuilder(defragId),
   };
 }

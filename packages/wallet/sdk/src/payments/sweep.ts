@@ -255,7 +255,7 @@ class Sweep {
   }
 
   #mergeAndPay(intent: Intent, merges: number): Promise<Payment> {
-    const { pipeline, pay } = this.#core;
+    const { pay } = this.#core;
     const waiting = this.#options;
     return mergeAndPay(this.#core, intent, {
       merges,
@@ -264,11 +264,7 @@ class Sweep {
         waiting.check?.();
         return pay(intent, waiting);
       },
-      async sendMerge(merge) {
-        waiting.check?.();
-        const { id } = await pay(merge, waiting);
-        return (await pipeline.waitForEnd(id, waiting)).state.kind !== "void";
-      },
+      beforeMerge: () => waiting.check?.(),
     });
   }
 }

@@ -6,7 +6,6 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import type { PaymentContext } from "../context.ts";
 import { findOutcome, isStoppedFor, type PaymentState } from "../journal/state.ts";
-import { sendMerge } from "../merge.ts";
 import { awaitConflict, mergeAndPay, needsNewPlan } from "../merge-and-pay.ts";
 import { readValue } from "../model/arguments.ts";
 import { keyCancelled, keyReused } from "../model/errors.ts";
@@ -96,7 +95,7 @@ export async function payAndSave(
     if (isRetry) needsReplacementCheck = true;
     else await recordRequest(context, records, intent);
     await requireNotReplaced();
-    await claim.take(toCallOptions(context, intent, options));
+    await claim.take(toCallOptions(context, intent, options), isRetry === true);
     const known = await pipeline.journal.findOrNew(intent);
     if (!isStoppedFor(known, intent)) await endCancellation(records, known);
     void keepRenewing(context.clock, () => claim.renew(), AbortSignal.any([ended.signal, closing]));
@@ -150,15 +149,12 @@ async function payAfterMerges(
   }
   return mergeAndPay(context, intent, {
     merges,
+    earlierIds: claim.earlierMergeIds,
     waiting: { signal },
     pay: () => context.pay(intent, options),
-    async sendMerge(merge, remaining) {
+    async beforeMerge(mergeId) {
       await options.savesCall?.check?.();
-      await claim.renew();
-      // A merge that fails costs nothing, so its approval remains for a retry.
-      await (await sendMerge(context, merge, { signal })).confirmed({ signal });
-      await claim.renew(remaining - 1);
-      return true;
+      await claim.renew(mergeId);
     },
   });
 }

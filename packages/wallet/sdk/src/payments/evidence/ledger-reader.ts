@@ -14,8 +14,8 @@ import { OutputLookup } from "../../network/output-lookup.ts";
 import type { BlockOutputs } from "../../scan/scanned-block.ts";
 import { SlowDownloads } from "./slow-downloads.ts";
 
-/** The number of blocks to cache, so that payments in the same block share one download. */
-const CACHED_BLOCKS = 4;
+/** The number of blocks to cache, so that payments in the same block share one download. Each merge of a round can have its own. */
+const CACHED_BLOCKS = 16;
 
 /** Looks up an output by public key within one block. */
 export type BlockContents = (publicKey: Uint8Array) => Promise<TxOut | undefined>;
@@ -59,6 +59,7 @@ export class LedgerReader {
   readonly #network: PaymentAccess;
   readonly #announced: BlockWatcher | undefined;
   readonly #blocks = new LruMap<IndexedBlock>(CACHED_BLOCKS);
+  readonly #running = new Map<BlockIndex, Promise<BlockOutputs | undefined>>();
   readonly #downloads: SlowDownloads<BlockOutputs | undefined> | undefined;
 
   constructor(
@@ -164,15 +165,21 @@ export class LedgerReader {
   async #block(blockIndex: BlockIndex): Promise<IndexedBlock | undefined> {
     const cached = this.#blocks.get(String(blockIndex));
     if (cached !== undefined) return cached;
-    const download = async () => this.#source.readBlock?.(blockIndex);
-    const read =
-      this.#announced?.findBlock(blockIndex) ??
-      (await (this.#downloads?.read(blockIndex, download) ?? download()));
+    const read = this.#announced?.findBlock(blockIndex) ?? (await this.#download(blockIndex));
     if (read === undefined) return undefined;
     const outputs = new Map(read.outputs.map((txOut) => [bytesToHex(txOut.publicKey), txOut]));
     const block = { firstTxOutIndex: read.firstTxOutIndex, outputs };
     this.#blocks.set(String(blockIndex), block);
     return block;
+  }
+
+  /** Starts or joins a block's download. */
+  #download(blockIndex: BlockIndex): Promise<BlockOutputs | undefined> {
+    const download = async () => this.#source.readBlock?.(blockIndex);
+    const running =
+      this.#running.get(blockIndex) ?? this.#downloads?.read(blockIndex, download) ?? download();
+    this.#running.set(blockIndex, running);
+    return running.finally(() => this.#running.delete(blockIndex));
   }
 
   async #fetch(publicKey: Uint8Array, blockIndex: BlockIndex): Promise<TxOut | undefined> {

@@ -13,6 +13,7 @@ import { idOfSpending } from "../model/payment-ids.ts";
 import type { NamedTerms, PaymentPurpose, RepeatOptions } from "../model/terms.ts";
 import type { UnsignedPayment } from "../model/unsigned-payment.ts";
 import type { GiftOutput, PaymentInput, TakenOffer } from "./inputs.ts";
+import type { DraftReads } from "./quoted-reads.ts";
 
 /**
  * A request to move funds. Its `terms` determine the outputs to create. The other fields only affect how those outputs
@@ -45,6 +46,10 @@ export interface Intent extends NamedTerms, RepeatOptions {
   readonly maxFee?: bigint | undefined;
   /** Returns the exact outputs to spend. It is called after a sync. */
   readonly inputs?: (() => readonly PaymentInput[]) | undefined;
+  /** Returns earlier reads that replace the sync before the first transaction, if they are recent enough. */
+  readonly reuseReads?: (signal: AbortSignal | undefined) => DraftReads | undefined;
+  /** Whether another merge of the same round follows, so that both can be tracked together. */
+  readonly hasSuccessor?: boolean | undefined;
   /** The public keys that `inputs` looks up, which must be loaded first. */
   readonly inputKeys?: readonly Uint8Array[] | undefined;
   /** Returns whether coin selection may use an output. */

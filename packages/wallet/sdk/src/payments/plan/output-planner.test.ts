@@ -3,10 +3,12 @@ import { describe, expect, test } from "vitest";
 import {
   type Conditions,
   computeMaxPayment,
+  MAX_ROUND_MERGES,
   MAX_VALUE,
   type PoolOutput,
   planMerges,
   planMove,
+  planRound,
   planSplits,
   planSweep,
 } from "./output-planner.ts";
@@ -66,6 +68,68 @@ describe("merging", () => {
       }),
       { numRuns: 300 },
     );
+  });
+
+  test("each merge of a round shortens the plan, whichever others land", () => {
+    const goal = fc.record({
+      share: fc.bigInt({ min: 1n, max: 100n }),
+      maxInputs: fc.integer({ min: 1, max: 20 }),
+    });
+    const sizes = fc.oneof(
+      conditions,
+      fc.record({ fee: fc.bigInt({ min: 1n, max: 400n }), txOutCount: fc.constant(999n) }),
+    );
+    const many = fc.array(value, { maxLength: 200, size: "max" });
+    fc.assert(
+      fc.property(many, sizes, goal, fc.nat(0xffff), (values, conditions, { share, maxInputs }, landing) => {
+        const { fee, txOutCount } = conditions;
+        const largest = descending(values.filter((value) => value > 0n));
+        const target = (sum(largest) * share) / 100n;
+        const plan = planMerges(largest, target, conditions, { maxInputs });
+        if (plan === undefined || plan.merges === 0) return;
+        const rest = [...largest];
+        const groups = planRound(largest, target, conditions, plan, maxInputs).map((size) =>
+          rest.splice(0, size),
+        );
+        expect(groups.length).toBeLessThanOrEqual(plan.merges);
+        expect(groups.slice(1).filter(({ length }) => length < 2 || length > countSlots(txOutCount))).toEqual(
+          [],
+        );
+        if (groups.length > 1) expect(sum(groups.map((group) => sum(group) - fee))).toBeLessThan(target);
+
+        const landed = groups.filter((_, i) => (landing >> i) & 1);
+        const held = [
+          ...rest,
+          ...groups.flatMap((group) => (landed.includes(group) ? [sum(group) - fee] : group)),
+        ];
+        const after = { fee, txOutCount: txOutCount + 2n * BigInt(landed.length) };
+        expect(planMerges(held, target, after, { maxInputs })?.merges).toBeLessThanOrEqual(
+          plan.merges - landed.length,
+        );
+      }),
+      { numRuns: 1000 },
+    );
+  });
+
+  test.each([
+    [100, 16, [16, 16, 16, 16, 16, 16]],
+    [92, 16, [16, 16, 16, 16, 16, 11]],
+    [40, 1, [16, 16]],
+    [40, 3, [16, 16]],
+    [10_000, 16, Array<number>(MAX_ROUND_MERGES).fill(16)],
+  ])("the first round for %d outputs and %d inputs", (count, maxInputs, expected) => {
+    const values = Array<bigint>(count).fill(1000n);
+    const conditions = { fee: 1n, txOutCount: 20_000n };
+    const target = sum(values) - 700n;
+    const plan = planMerges(values, target, conditions, { maxInputs })!;
+    expect(planRound(values, target, conditions, plan, maxInputs)).toEqual(expected);
+  });
+
+  test("a round leaves out a merge that would cost more than it adds", () => {
+    const values = [...Array<bigint>(16).fill(1000n), 900n, ...Array<bigint>(30).fill(1n)];
+    const conditions = { fee: 15n, txOutCount: 1000n };
+    const plan = { merges: 2, inputs: 16, mergeAmount: 15_985n };
+    expect(planRound(values, 16_900n, conditions, plan)).toEqual([16]);
   });
 
   test("counts the outputs that each merge adds to the ledger", () => {

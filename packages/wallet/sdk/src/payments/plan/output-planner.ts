@@ -1,9 +1,9 @@
 /**
  * Plans merges, moves and splits from the values of an account's outputs.
  *
- * There is one sequence of merges for any set of outputs: each merge spends the largest outputs. Every plan is a prefix
- * of that sequence, so the maximum, a quote, a sweep and the merges themselves agree, and a plan that is made again
- * after its first merge is the rest of the original plan.
+ * Merges are counted along one sequence for any set of outputs, in which each merge spends the largest outputs. Every plan is
+ * a prefix of that sequence, so the maximum, a quote, a sweep and the merges themselves agree. A round regroups a plan's
+ * outputs into merges with disjoint inputs. Each one that lands shortens the plan by one, whatever happens to the others.
  */
 import { MAX_INPUTS, MAX_OUTPUTS, RING_SIZE } from "@mobilecoin-ts/transaction";
 
@@ -11,7 +11,10 @@ import { MAX_INPUTS, MAX_OUTPUTS, RING_SIZE } from "@mobilecoin-ts/transaction";
 export const MAX_VALUE = (1n << 64n) - 1n;
 
 /** A merge adds the merged output and a decoy to the ledger. */
-const MERGE_OUTPUTS = 2n;
+export const MERGE_OUTPUTS = 2n;
+
+/** The most merges in one round. It limits the pending transactions that a wallet stores, tracks and proposes again. */
+export const MAX_ROUND_MERGES = 16;
 
 /** A pool is refilled once it has fewer than this share of its outputs, so that a payment rarely causes a split. */
 const REFILL_SHARE = 0.75;
@@ -111,6 +114,43 @@ export function planMerges(
     return { merges, inputs: inputs.length, mergeAmount: computeMerged(inputs, conditions.fee) };
   }
   return undefined;
+}
+
+/**
+ * Returns the number of inputs of each merge in a plan's first round. The merges spend consecutive groups of `largest`.
+ *
+ * @param largest The positive values in descending order.
+ * @param plan The result of `planMerges` for the other arguments. It must have at least one merge.
+ */
+export function planRound(
+  largest: readonly bigint[],
+  target: bigint,
+  { fee, txOutCount }: Conditions,
+  { merges, inputs }: MergePlan,
+  maxInputs = MAX_INPUTS,
+): readonly number[] {
+  const slots = countInputSlots(txOutCount);
+  const round = [inputs];
+  // On a small ledger, the plan may count on the mixins that its own merges add.
+  if (countInputSlots(txOutCount + MERGE_OUTPUTS * BigInt(merges)) > slots) return round;
+
+  // The merged outputs must be worth less than their payment (see `findSpared`), so the last needed output stays unmerged.
+  let missing = target + fee * BigInt(merges);
+  const last = largest.findIndex((value) => {
+    missing -= value;
+    return missing <= 0n;
+  });
+  // A merge with spare inputs shortens the plan only if the payment can spend all merged outputs and the last needed one.
+  const mustBeFull = merges >= Math.min(maxInputs, slots);
+  while (round.length < Math.min(merges, MAX_ROUND_MERGES)) {
+    const start = round.length * slots;
+    const group = largest.slice(start, Math.min(start + slots, last));
+    if (mustBeFull && group.length < slots) break;
+    if (sum(group.slice(1)) <= fee) break;
+    if (sum(largest.slice(0, start + group.length)) - fee * BigInt(round.length + 1) >= target) break;
+    round.push(group.length);
+  }
+  return round;
 }
 
 /** Returns the largest amount that one transaction can pay without merging. It needs only the 16 largest values. */

@@ -267,8 +267,8 @@ export class Planner {
   }
 
   /** Requests the network's fees and size, without syncing. Throws the same errors as `stateForRings`. */
-  async readNetworkState(): Promise<NetworkState> {
-    const network = await stateForRings(this.#options.network, this.#options.ledger.owned.blockCount);
+  async readNetworkState(reads: PaymentReads = this.#options.network): Promise<NetworkState> {
+    const network = await stateForRings(reads, this.#options.ledger.owned.blockCount);
     this.consensusHeight = network.blockCount;
     return network;
   }

@@ -20,6 +20,9 @@ import { type PaceOptions, TrackingPace } from "./tracking-pace.ts";
  */
 const UNREADABLE_PAUSE_MS = 5_000;
 
+/** How long the tracking of an accepted merge waits for the rest of its round, in milliseconds. */
+const ROUND_WAIT_MS = 5_000;
+
 /** The maximum number of syncs that wait for a lagging source before untrusted nodes are reported. */
 const MAX_CATCH_UP_SYNCS = 20;
 
@@ -62,6 +65,8 @@ export class Tracker {
   readonly #resubmitIntervals = new WeakMap<Submission, number>();
   readonly #background = new Map<Submission, Promise<void>>();
   readonly #closing = new AbortController();
+  /** Aborts to start tracking the merges that are waiting for the rest of their round. */
+  #roundEnd = new AbortController();
 
   constructor(options: TrackerOptions) {
     this.#options = options;
@@ -104,6 +109,7 @@ export class Tracker {
   addWaiter(id: string, options: Waiter): () => void {
     const waiter = { ...options, id };
     this.#waiters.add(waiter);
+    this.#endRound();
     return () => this.#waiters.delete(waiter);
   }
 
@@ -199,11 +205,6 @@ export class Tracker {
     this.#lastSignals.delete(submission);
   }
 
-  /** Runs a submission until it ends. Throws the same errors as `accepted`. */
-  ended(submission: Submission, options: WaitOptions): Promise<void> {
-    return this.#run(submission, () => false, options);
-  }
-
   /** Stops background tracking, and ends waiting payments. Pending payments stay in the journal for the next process. */
   async close(): Promise<void> {
     this.#closing.abort();
@@ -268,7 +269,8 @@ export class Tracker {
     const earlierFailure = submission.attestationFailure;
     // The first step has its own sync, because the caller may be retrying after a failed one. If a node has accepted the
     // payment and Fog will announce its block, that sync would only delay the next one.
-    const isFirstSyncDue = () => !(submission.state.isAccepted && sync.confirmCurrent());
+    const isFirstSyncDue = () =>
+      options.isSyncDue?.() !== false && !(submission.state.isAccepted && sync.confirmCurrent());
     const first = isPaced ? { ...options, isSyncDue: isFirstSyncDue } : options;
     for (let step = first; ; step = isPaced ? { ...options, isSyncDue } : options) {
       const before = submission.state;
@@ -331,6 +333,11 @@ export class Tracker {
     }
   }
 
+  #endRound(): void {
+    this.#roundEnd.abort();
+    this.#roundEnd = new AbortController();
+  }
+
   #track(submission: Submission): void {
     if (this.#background.has(submission)) return;
     const { closing: signal } = this;
@@ -338,11 +345,21 @@ export class Tracker {
       for (const waiter of this.#listWaiters(submission.id)) waiter.onRetry?.(reason);
     };
     const run = async () => {
+      const { clock, sync } = this.#options;
+      const { intent, isAccepted } = submission.state;
+      // A sync for each merge would delay the next one. The wait ends once any payment needs a sync.
+      if (intent?.hasSuccessor && isAccepted && this.#listWaiters(submission.id).length === 0)
+        await pause(clock, ROUND_WAIT_MS, AbortSignal.any([signal, this.#roundEnd.signal]));
+      else this.#endRound();
+
       while (!signal.aborted && !submission.hasEnded) {
-        await this.ended(submission, { signal, onRetry }).catch((error: unknown) => {
+        const { latest } = sync;
+        // The merges of a round share their first sync.
+        const isSyncDue = () => intent?.hasSuccessor === undefined || sync.latest === latest;
+        await this.#run(submission, () => false, { signal, onRetry, isSyncDue }).catch((error: unknown) => {
           if (isBlockedByAttestation(error))
             for (const waiter of this.#listWaiters(submission.id)) waiter.onBlocked(error);
-          return pause(this.#options.clock, UNREADABLE_PAUSE_MS, signal);
+          return pause(clock, UNREADABLE_PAUSE_MS, signal);
         });
       }
     };
