@@ -65,7 +65,7 @@ const config: KnipConfig = {
         "bench/apps/main.ts",
         "bench/tools/kit-client.ts",
         "bench/react-native/main.ts",
-        "testkit/package/both-packages.ts",
+        "testkit/package/{both-packages,entry-points}.ts",
         "testkit/ledger/part-worker.ts",
         "testkit/react-native/native/main.ts",
         "scripts/package/node-22.ts",

@@ -9,12 +9,12 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildClientPackage, CLIENT, findClient } from "./package/client.ts";
+import { buildCombinedPackage } from "./package/combined.ts";
 import { compileWorkspace } from "./package/compile.ts";
 import { collectDocumentation } from "./package/documentation.ts";
 import { LOCK_FILE, readLockfile, selectLockedPackages } from "./package/locked-dependencies.ts";
 import { COMMANDS_FOLDER, packedRootManifest, updateRootManifest, writeJson } from "./package/manifests.ts";
-import { bundlePrograms } from "./package/programs.ts";
-import { BUILT_FOLDER, combinedPackageFiles, type PackageFiles } from "./package/published.ts";
+import { BUILT_FOLDER, linkBuiltFiles, type PackageFiles } from "./package/published.ts";
 import { createReleaseFields, parseRelease } from "./package/release.ts";
 import { readManifest, readWorkspace, type WorkspacePackage } from "./package/workspace.ts";
 
@@ -32,8 +32,8 @@ if (!options.prepare && updateRootManifest(root)) {
   );
 }
 const packages = readWorkspace(root);
-const built = await compileWorkspace(root, packages, staging);
-const all = await bundlePrograms(root, combinedPackageFiles(root, built, packages));
+const built = linkBuiltFiles(root, await compileWorkspace(root, packages, staging), packages);
+const all = await buildCombinedPackage(root, built, packages);
 if (options.prepare) {
   writeFiles(join(root, BUILT_FOLDER), all);
 } else {
@@ -42,7 +42,7 @@ if (options.prepare) {
   cpSync(join(root, COMMANDS_FOLDER), join(directory, COMMANDS_FOLDER), { recursive: true });
   writeJson(join(directory, LOCK_FILE), selectLockedPackages(readLockfile(join(root, "package-lock.json"))));
   const client = findClient(packages);
-  const packed = await buildClientPackage(root, client, { files: all, directory });
+  const packed = await buildClientPackage(root, client, built);
   pack([directory, stage(CLIENT, packed.files, packed.manifest, client)], join(root, "dist"));
   process.stdout.write(
     "Wrote two packages to dist. Install one of these:\n" +

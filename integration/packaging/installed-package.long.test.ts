@@ -61,7 +61,37 @@ async function typeCheck(project: string, file: string): Promise<string> {
   return stdout;
 }
 
+/** Returns the number of files that an import loads, and their total length. These stand in for CPU time, which varies. */
+async function measureLoad(project: string, specifier: string): Promise<{ modules: number; length: number }> {
+  const script = `const lengths = [];
+    require("node:module").registerHooks({ load(url, context, next) {
+      const loaded = next(url, context);
+      if (loaded.source) lengths.push(loaded.source.length);
+      return loaded;
+    } });
+    import("${specifier}").then(() => process.stdout.write(lengths.join()));`;
+  const { stdout } = await run(process.execPath, ["-e", script], { cwd: project });
+  const lengths = stdout.split(",").map(Number);
+  return { modules: lengths.length, length: lengths.reduce((sum, length) => sum + length) };
+}
+
 describe("the installed package", () => {
+  test.each([
+    ["mobilecoin-ts", 125, 850_000],
+    ["mobilecoin-ts/sdk", 275, 2_300_000],
+  ])("loads few modules when Node.js imports %s", async (specifier, maxModules, maxLength) => {
+    const { modules, length } = await measureLoad(directory, specifier);
+    expect(length).toBeGreaterThan(0);
+    expect(length).toBeLessThan(maxLength);
+    expect(modules).toBeLessThan(maxModules);
+  });
+
+  test("has entry points that share their classes and state, and start their threads", async () => {
+    cpSync(join(root, "testkit/package/entry-points.ts"), join(directory, "entry-points.ts"));
+    await run(process.execPath, ["entry-points.ts"], { cwd: directory });
+    expect(await typeCheck(directory, "entry-points.ts")).toBe("");
+  });
+
   test("runs a network and pays on the oldest and newest Node.js versions", async () => {
     for (const payer of [node.oldest, node.pinned]) {
       expect(await payOver(network, { folder: directory, node: payer })).toBe("12.5 MOB\n");
@@ -133,20 +163,12 @@ describe("the client package", () => {
     expect(await typeCheck(directory, "both.ts")).toBe("");
   });
 
-  // The amount of code stands in for CPU time, which depends on the machine.
   test.each([
     ["", 655_000],
     ["/service", 58_000],
     ["/react-native", 235_000],
   ])("loads little code when Node.js imports client%s", async (entry, limit) => {
-    const script = `let length = 0;
-      require("node:module").registerHooks({ load(url, context, next) {
-        const loaded = next(url, context);
-        length += loaded.source?.length ?? 0;
-        return loaded;
-      } });
-      import("${CLIENT}${entry}").then(() => process.stdout.write(String(length)));`;
-    const length = Number((await run(process.execPath, ["-e", script], { cwd: app })).stdout);
+    const { length } = await measureLoad(app, CLIENT + entry);
     expect(length).toBeGreaterThan(0);
     expect(length).toBeLessThan(limit);
   });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { omitFullPackageExamples } from "./client.ts";
+import { omitDocComments, omitFullPackageExamples } from "./client.ts";
 
 function declare(name: string, specifier?: string): string {
   const example = ["@example", "```ts", `import { ${name} } from "${specifier}";`, "", `${name}();`, "```"];
@@ -11,4 +11,12 @@ test("the client's declarations keep only the examples that its users can import
   const kept = declare("openWallet", "@mobilecoin-ts/client");
   const declarations = kept + declare("planScan", "mobilecoin-ts/sdk") + kept;
   expect(omitFullPackageExamples(declarations)).toBe(kept + declare("planScan") + kept);
+});
+
+test("a library's declarations lose their documentation, and keep their notices", () => {
+  const notice = "/** Copyright The Authors */\n";
+  const glob = 'export type Glob = "/**" | "*/";\n';
+  expect(omitDocComments(notice + declare("create") + glob)).toBe(
+    `${notice}export declare function create(): void;\n${glob}`,
+  );
 });

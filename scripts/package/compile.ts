@@ -17,9 +17,8 @@ import { transform } from "esbuild";
 import { licencesOf } from "../apps/licences.ts";
 import { pageFile, WORKER_STARTER, withWorkerInside } from "./browser.ts";
 import type { Build } from "./build.ts";
-import { VERSION_CHECK_FILE, versionCheck } from "./node-version.ts";
-import { ENTRIES_DIRECTORY, listPublicEntries } from "./public-entries.ts";
-import { addPrelude, builtPath as builtPathInPackage, pathTo } from "./published.ts";
+import { listPublicEntries } from "./public-entries.ts";
+import { locateBuiltFile } from "./published.ts";
 import { REACT_NATIVE_MODULES } from "./react-native.ts";
 import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
@@ -79,13 +78,8 @@ export async function compileWorkspace(
     output,
   });
 
-  const builtPath = (path: string): string => {
-    if (path.startsWith(NODE_22_POLYFILL)) return posix.basename(path);
-    if (path.startsWith(`${ENTRIES_DIRECTORY}/`)) return path;
-    const own = packages.find((candidate) => path.startsWith(`${candidate.folder}/src/`));
-    if (own === undefined) throw new Error(`${path} does not belong to a package`);
-    return own.name + path.slice(`${own.folder}/src`.length);
-  };
+  const builtPath = (path: string): string =>
+    path.startsWith(NODE_22_POLYFILL) ? posix.basename(path) : locateBuiltFile(path, packages);
   const modules = new Map<string, string>();
   const target = oldestEngines(readManifest(root));
   const commit = commitOf(root);
@@ -96,7 +90,6 @@ export async function compileWorkspace(
     const source = (await GENERATED.get(`${path}.ts`)?.(file, target)) ?? readFileSync(file, "utf8");
     modules.set(`${builtPath(path)}.js`, await javaScriptOf(source, file, target, commit));
   }
-  addVersionChecks(root, packages, modules);
   const verbatim = new Map<string, Uint8Array>(
     data.map((path) => [builtPath(path), readFileSync(join(root, path))]),
   );
@@ -116,26 +109,6 @@ export async function compileWorkspace(
   }
   verbatim.set(PAGE_FILE, await pageFile(root, target));
   return { modules, verbatim };
-}
-
-/** Makes every entry point check the Node.js version first. The portable base and protocol libraries are exempt. */
-function addVersionChecks(
-  root: string,
-  packages: readonly WorkspacePackage[],
-  modules: Map<string, string>,
-): void {
-  const check = versionCheck(readManifest(root).engines.node.replace(">=", ""));
-  for (const own of packages) {
-    const isLibrary = /^packages\/(?:base|protocol)\//.test(own.folder);
-    const checkPath = `${own.name}/${VERSION_CHECK_FILE}`;
-    for (const source of entriesOf(root, own).values()) {
-      if (isLibrary && !source.startsWith("src/files/")) continue;
-      const path = `${own.name}/${builtPathInPackage(source)}`;
-      const text = modules.get(path);
-      if (text === undefined) throw new Error(`the entry point ${path} was not built`);
-      modules.set(checkPath, check).set(path, addPrelude(text, `import "${pathTo(checkPath, path)}";\n`));
-    }
-  }
 }
 
 /** Returns the files that the packages' sources reference by URL, relative to the root. */

@@ -18,6 +18,12 @@ const CLIENT_PAGES = [
   "packages/wallet/sdk/README.md",
 ];
 
+/** The pages among them that describe only the full package or the operation of a server. */
+const FULL_PACKAGE_PAGES = [
+  "docs/reference/{cli,ledger-formats,wallet-service,web-wallet}.md",
+  "docs/wallet-service/{backup,compatibility,hardware-wallets,migration,shop,standby}.md",
+];
+
 /** Matches code, which must stay unchanged, or a relative link or image. A link's label may be an image. */
 const CODE_OR_LINK =
   /```[\s\S]*?```|`[^`\n]*`|(!?)\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?![a-z]+:)([^()#\s]+)(#[^)\s]+)?\)/g;
@@ -55,7 +61,8 @@ export function collectDocumentation(
     files.filter((entry) => entry !== BUILT_FOLDER && entry !== COMMANDS_FOLDER),
   );
 
-  const sources = client === undefined ? manual : ["LICENSE", ...listFiles(root, CLIENT_PAGES)];
+  const sources =
+    client === undefined ? manual : ["LICENSE", ...listFiles(root, CLIENT_PAGES, FULL_PACKAGE_PAGES)];
   const paths = new Map(sources.map((source) => [source, source]));
   paths.delete(README);
   paths.set(posix.join(client?.folder.replaceAll("\\", "/") ?? "", README), README);
@@ -125,8 +132,8 @@ function replaceLinks(text: string, source: string, format: (link: Link) => stri
   );
 }
 
-function listFiles(root: string, patterns: readonly string[]): string[] {
-  return globSync(patterns, { cwd: root })
+function listFiles(root: string, patterns: readonly string[], exclude: readonly string[] = []): string[] {
+  return globSync(patterns, { cwd: root, exclude })
     .filter((path) => statSync(join(root, path)).isFile())
     .map((path) => path.replaceAll("\\", "/"));
 }

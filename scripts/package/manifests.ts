@@ -4,7 +4,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ENTRIES_DIRECTORY, listPublicEntries } from "./public-entries.ts";
+import { ENTRIES_DIRECTORY, listPublicEntries, NODE_ROOT_MODULE } from "./public-entries.ts";
 import { BUILT_FOLDER, builtPath } from "./published.ts";
 import { type Manifest, readManifest, readWorkspace, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
@@ -20,8 +20,8 @@ const NODE_TYPES = "@types/node";
 type Entries = Readonly<Record<string, string>>;
 type Peers = "peerDependencies" | "peerDependenciesMeta";
 type Parts = Required<
-  Pick<Manifest, "bin" | "exports" | "imports" | "react-native" | "dependencies" | "devDependencies" | Peers>
->;
+  Pick<Manifest, "bin" | "imports" | "react-native" | "dependencies" | "devDependencies" | Peers>
+> & { readonly exports: Readonly<Record<string, string | Entries>> };
 
 /**
  * Returns the manifest fields that the combined package needs: the public entry points, and the commands, React Native
@@ -50,11 +50,13 @@ export function combinedManifestFields(root: string): Parts {
   const commands = packages.flatMap(({ manifest }) => Object.keys(manifest.bin ?? {}));
   const entries = [...listPublicEntries(root, packages).keys()];
   const locateEntry = (entry: string): string => `./${BUILT_FOLDER}/${ENTRIES_DIRECTORY}/${entry}.js`;
+  const client = createRootExport(locateEntry("client"), `./${BUILT_FOLDER}/${NODE_ROOT_MODULE}`);
   return {
     bin: Object.fromEntries(commands.map((command) => [command, `${COMMANDS_FOLDER}/${command}.mjs`])),
     exports: {
-      ".": locateEntry("client"),
+      ".": client,
       ...Object.fromEntries(entries.map((entry) => [`./${entry}`, locateEntry(entry)])),
+      "./client": client,
       "./package.json": "./package.json",
     },
     imports: Object.fromEntries(packages.flatMap(listPrivateImports)),
@@ -64,6 +66,11 @@ export function combinedManifestFields(root: string): Parts {
     peerDependencies: peers,
     peerDependenciesMeta: Object.fromEntries(Object.keys(peers).map((name) => [name, { optional: true }])),
   };
+}
+
+/** Returns the conditions of a root entry point. Only Node.js gets the module that loads the wallet on first use. */
+export function createRootExport(main: string, node: string): Entries {
+  return { types: main.replace(/\.js$/, ".d.ts"), workerd: main, node, default: main };
 }
 
 /** Returns a package's React Native overrides, as pairs of paths in the combined package. */

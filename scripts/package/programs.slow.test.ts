@@ -1,23 +1,14 @@
 import { execFileSync } from "node:child_process";
-import {
-  chmodSync,
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from "node:fs";
+import { chmodSync, globSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { tmpdir } from "node:os";
 import { dirname, join, posix } from "node:path";
-import { transform } from "esbuild";
 import type { OutputChunk } from "rolldown";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { bundlePrograms, createChunks, OWN, SHARED_CHUNKS } from "./programs.ts";
-import { builtPath, combinedPackageFiles, type PackageFiles } from "./published.ts";
-import { readWorkspace } from "./workspace.ts";
+import { OWN } from "./bundle.ts";
+import { bundlePrograms, createChunks, SHARED_CHUNKS } from "./programs.ts";
+import type { PackageFiles } from "./published.ts";
+import { compileSources, findReachable, listStaticImports, memoize } from "./testing/built-modules.ts";
 
 const root = join(import.meta.dirname, "../..");
 
@@ -48,8 +39,9 @@ let files: PackageFiles;
 
 beforeAll(async () => {
   directory = mkdtempSync(join(tmpdir(), "programs-"));
-  files = await bundlePrograms(root, new Map(Object.entries(SOURCES)), ["cli/main.js"]);
-  for (const [path, content] of files) {
+  const sources = new Map(Object.entries(SOURCES));
+  files = await bundlePrograms(root, sources, ["cli/main.js"]);
+  for (const [path, content] of [...sources, ...files]) {
     mkdirSync(dirname(join(directory, path)), { recursive: true });
     writeFileSync(join(directory, path), content);
   }
@@ -111,8 +103,10 @@ describe("the workspace's programs", () => {
   let chunks: ReadonlyMap<string, OutputChunk>;
 
   beforeAll(async () => {
-    sources = await compileSources();
-    chunks = new Map((await createChunks(root, sources)).map((chunk) => [`./${chunk.fileName}`, chunk]));
+    sources = await compileSources(root);
+    chunks = new Map(
+      (await createChunks(root, sources)).map((chunk) => [`./${posix.basename(chunk.fileName)}`, chunk]),
+    );
   });
 
   const readSource = (path: string): string => String(sources.get(path) ?? "");
@@ -180,46 +174,3 @@ describe("the workspace's programs", () => {
     expect([...chunks.keys()].filter(isCyclic)).toEqual([]);
   });
 });
-
-/** Returns the combined package's modules. It skips the slow steps of a build: declarations, enclaves and browser bundles. */
-async function compileSources(): Promise<PackageFiles> {
-  const packages = readWorkspace(root);
-  const paths = packages.flatMap(({ name, folder }) =>
-    globSync("src/**/*.ts", { cwd: join(root, folder), exclude: ["**/*.test.ts", "**/kernel/**"] }).map(
-      (path) => [`${name}/${builtPath(path.replaceAll("\\", "/"))}`, join(folder, path)] as const,
-    ),
-  );
-  const options = {
-    loader: "ts",
-    target: "node22",
-    tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
-  } as const;
-  const modules = await Promise.all(
-    [...paths, ["node-22.js", "scripts/package/node-22.ts"] as const].map(async ([path, source]) => {
-      const { code } = await transform(readFileSync(join(root, source), "utf8"), options);
-      return [path, code] as const;
-    }),
-  );
-  return combinedPackageFiles(root, { modules: new Map(modules), verbatim: new Map() }, packages);
-}
-
-function listStaticImports(code: string): string[] {
-  return [...code.matchAll(/^(?:import |(?:import|export) [^;"]*? from )"([^"]+)"/gm)].map(
-    ([, name = ""]) => name,
-  );
-}
-
-function findReachable(starts: readonly string[], listNext: (name: string) => string[]): string[] {
-  const found = new Set(starts);
-  for (const name of found) for (const next of listNext(name)) found.add(next);
-  return [...found];
-}
-
-function memoize(list: (name: string) => string[]): (name: string) => string[] {
-  const results = new Map<string, string[]>();
-  return (name) => {
-    const result = results.get(name) ?? list(name);
-    results.set(name, result);
-    return result;
-  };
-}

@@ -6,6 +6,9 @@ import { entriesOf, isInternalEntry, type WorkspacePackage } from "./workspace.t
 /** The directory of the modules that list the public names, both in the repository and among the built files. */
 export const ENTRIES_DIRECTORY = "entries";
 
+/** The built module that replaces the root entry point in Node.js, where it loads the wallet on first use. */
+export const NODE_ROOT_MODULE = "client/node.js";
+
 /** Returns whether an entry point, such as `wire/gen/admin_pb`, is a generated protobuf module. */
 export function isGeneratedEntry(entry: string): boolean {
   return entry.startsWith("wire/gen/");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
-import { combinedPackageFiles } from "./published.ts";
+import { linkBuiltFiles } from "./published.ts";
 import type { WorkspacePackage } from "./workspace.ts";
 
 function packageOf(name: string, exports: Readonly<Record<string, string>>): WorkspacePackage {
@@ -28,7 +28,7 @@ const build = {
 };
 
 test("packages in the combined package import each other through entry points that users cannot import", () => {
-  const files = combinedPackageFiles("/", build, [wire, ledger]);
+  const files = linkBuiltFiles("/", build, [wire, ledger]);
   expect(files.get("wire/index.js")).toBe('export * from "./codec.js";\n');
   expect(files.get("ledger/store/index.js")).toContain('from "../../internal-entries/wire.js"');
   expect(files.get("internal-entries/ledger/store.js")).toBe(
@@ -38,17 +38,16 @@ test("packages in the combined package import each other through entry points th
   expect([...files.keys()].filter((path) => path.startsWith("entries/"))).toEqual([]);
 });
 
-test("the client's entry points are published whole, except for internal ones", () => {
+test("the types of the client's entry points are published whole, except for internal ones", () => {
   const client = packageOf("client", { ".": "./src/index.ts", "./internal/node": "./src/node.ts" });
-  const files = combinedPackageFiles("/", build, [client]);
+  const files = linkBuiltFiles("/", build, [client]);
   expect([...files].filter(([path]) => path.startsWith("entries/"))).toEqual([
-    ["entries/client.js", 'export * from "../client/index.js";\n'],
     ["entries/client.d.ts", 'export * from "../client/index.js";\n'],
   ]);
 });
 
 test("files import polyfills and type libraries, and reference built entry points", () => {
-  const files = combinedPackageFiles("/", build, [ledger]);
+  const files = linkBuiltFiles("/", build, [ledger]);
   expect(files.get("ledger/store/index.js")).toMatch(
     /^import { AsyncDisposableStack } from "\.\.\/\.\.\/node-22\.js";\n/,
   );
@@ -64,7 +63,7 @@ test("modules that use the dispose symbols define them first, for WebKit", () =>
     ["wire/resource.js", "export const resource = { [Symbol.asyncDispose]() {} };\n"],
     ["wire/user.js", '#!/usr/bin/env node\n__knownSymbol("dispose");\n'],
   ]);
-  const files = combinedPackageFiles("/", { modules, verbatim: new Map() }, [wire]);
+  const files = linkBuiltFiles("/", { modules, verbatim: new Map() }, [wire]);
   expect(files.get("wire/index.js")).toBe(modules.get("wire/index.js"));
   expect(files.get("wire/resource.js")).toBe(`${DISPOSE_SYMBOLS}\n${modules.get("wire/resource.js")}`);
   expect(files.get("wire/user.js")).toBe(
@@ -73,7 +72,7 @@ test("modules that use the dispose symbols define them first, for WebKit", () =>
 });
 
 test("enclaves are published unchanged because they are measured", () => {
-  const files = combinedPackageFiles("/", build, [ledger]);
+  const files = linkBuiltFiles("/", build, [ledger]);
   expect(files.get("ledger/enclave/main.js")).toBe(build.verbatim.get("ledger/enclave/main.js"));
 });
 
@@ -82,7 +81,7 @@ test("a declaration needs the types of Node.js if it uses Buffer, but not if a c
     ["ledger/uses.d.ts", "export type Bytes = Buffer;\n"],
     ["ledger/mentions.d.ts", "/** Accepts a `Buffer`. */\nexport type Bytes = Uint8Array;\n"],
   ]);
-  const files = combinedPackageFiles("/", { ...build, modules }, [ledger]);
+  const files = linkBuiltFiles("/", { ...build, modules }, [ledger]);
   expect(files.get("ledger/uses.d.ts")).toContain('<reference types="node" />');
   expect(files.get("ledger/mentions.d.ts")).not.toContain("<reference");
 });

@@ -50,8 +50,16 @@ export function builtPath(source: string): string {
     .replace(/\.ts$/, ".js");
 }
 
-/** Returns the files of the combined package. Within it, packages import each other through their own entry points. */
-export function combinedPackageFiles(
+/** Maps a path relative to the root to its path among the built files, with the same extension. Throws if no package has it. */
+export function locateBuiltFile(path: string, packages: readonly WorkspacePackage[]): string {
+  if (path.startsWith(`${ENTRIES_DIRECTORY}/`)) return path;
+  const own = packages.find((candidate) => path.startsWith(`${candidate.folder}/src/`));
+  if (own === undefined) throw new Error(`${path} does not belong to a package`);
+  return own.name + path.slice(`${own.folder}/src`.length);
+}
+
+/** Returns the built files before bundling. In them, packages import each other through their own entry points. */
+export function linkBuiltFiles(
   root: string,
   { modules, verbatim }: Build,
   packages: readonly WorkspacePackage[],
@@ -64,18 +72,17 @@ export function combinedPackageFiles(
     }),
   );
   for (const [path, bytes] of verbatim) files.set(path, bytes);
-  const reexport = (path: string, target: string): void => {
-    const text = `export * from "${pathTo(target, path)}";\n`;
-    files.set(`${path}.js`, text).set(`${path}.d.ts`, text);
-  };
+  const reexport = (path: string, target: string) =>
+    files.set(path, `export * from "${pathTo(target, path)}";\n`);
   const publicEntries = listPublicEntries(root, packages);
   for (const own of packages) {
     for (const [entry, source] of entriesOf(root, own)) {
       const subpath = posix.join(own.name, entry);
       const target = `${own.name}/${builtPath(source)}`;
-      reexport(locateEntry(SCOPE + subpath), target);
+      for (const extension of ["js", "d.ts"])
+        reexport(`${locateEntry(SCOPE + subpath)}.${extension}`, target);
       const isPublishedWhole = publicEntries.get(subpath) === posix.join(own.folder, source);
-      if (isPublishedWhole) reexport(`${ENTRIES_DIRECTORY}/${subpath}`, target);
+      if (isPublishedWhole) reexport(`${ENTRIES_DIRECTORY}/${subpath}.d.ts`, target);
     }
   }
   return files;
@@ -128,7 +135,7 @@ function publishedScript(path: string, text: string): string {
 }
 
 /** Inserts code at the start of a script, after any shebang or `"use client"` directive, which must stay first. */
-export function addPrelude(script: string, prelude: string): string {
+function addPrelude(script: string, prelude: string): string {
   return script.replace(/^(?:#!.*\n|"use client";\n)?/, (start) => start + prelude);
 }
 

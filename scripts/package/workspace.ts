@@ -15,7 +15,7 @@ export interface Manifest {
   readonly engines: { readonly node: string };
   /** The oldest supported browsers. Only the root manifest has this field. */
   readonly browserslist?: readonly string[];
-  /** The entry points. In the checkout, entry points and commands refer to TypeScript sources. */
+  /** A workspace's entry points, which refer to TypeScript sources, as its commands do. */
   readonly exports?: Readonly<Record<string, string>>;
   /** The private specifiers, such as `#verified-blocks`, each with a module for each condition. */
   readonly imports?: Readonly<Record<string, Readonly<Record<string, string>>>>;
