@@ -77,3 +77,10 @@ test.each([undefined, 1, 60_000])("each followed block adds one key per user if 
     expect(shares.map(({ count }) => count)).toEqual(counts);
   }
 });
+
+test("a follow-up query has at least two keys per user, and leaves the other users for the next one", () => {
+  const plan = new QueryPlan(10n, 11n, 0, 0);
+  plan.next(USERS);
+  plan.next(USERS);
+  expect(plan.next(USERS).shares.map(({ count }) => count)).toEqual(Array(250).fill(2));
+});
