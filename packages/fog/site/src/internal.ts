@@ -13,8 +13,10 @@ export {
 export { type ControlCommand, sendControl } from "./keys/control.ts";
 export { HostRegistry } from "./keys/host-registry.ts";
 export type { KeyStatus } from "./keys/key-status.ts";
+export { LedgerWritePacer } from "./ledger-write-pacer.ts";
 export { LoadingMark } from "./parts/loading-mark.ts";
 export { mergeMetrics } from "./parts/merge-metrics.ts";
 export { inChildProcess, servePart } from "./parts/part-process.ts";
 export { type Part, type StartPart, SupervisedPart } from "./parts/supervised-part.ts";
+export { PollPacer } from "./poll-pacer.ts";
 export { startPublicPort } from "./ports/public-port.ts";

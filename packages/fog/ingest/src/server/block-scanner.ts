@@ -12,7 +12,7 @@ import {
 } from "@mobilecoin-ts/recovery";
 import type { ChainMark } from "@mobilecoin-ts/recovery/internal";
 import { retry } from "@mobilecoin-ts/runtime";
-import { type Logger, linearDelays, type Sleep } from "@mobilecoin-ts/service";
+import { type Logger, linearDelays, type Sleep, sleep } from "@mobilecoin-ts/service";
 import { IngestError } from "../error.ts";
 import { type BlockToScan, readBatch } from "./block-batch.ts";
 import type { ChainCheck } from "./chain-check.ts";
@@ -96,7 +96,7 @@ export class BlockScanner {
     const { state, status, pollIntervalMs, pollSleep, logger, signal, onFatal } = this.#options;
     while (!signal.aborted) {
       status.update();
-      let pauseMs = pollIntervalMs;
+      let hasFailed = false;
       try {
         if (state.isActive && (await this.#scanWhileLeased())) continue;
       } catch (error) {
@@ -108,9 +108,11 @@ export class BlockScanner {
           return onFatal(new IngestError("UserTableBroken", message, error));
         }
         logger.error(log, "Failed ingesting a block, will retry");
-        pauseMs = AFTER_ERROR_MS;
+        hasFailed = true;
       }
-      await pollSleep(pauseMs, signal).catch(() => undefined);
+      // A new block shortens `pollSleep`, but must not shorten the pause after an error.
+      const pausing = hasFailed ? sleep(AFTER_ERROR_MS, signal) : pollSleep(pollIntervalMs, signal);
+      await pausing.catch(() => undefined);
     }
   }
 

@@ -84,7 +84,8 @@ export class ObliviousOutputs implements AsyncDisposable {
     this.#polling = new PeriodicTask(() => this.#load(), {
       name: "output feed",
       intervalMs: pollIntervalMs,
-      sleep: (delayMs, signal) => pollSleep(this.#hasFailed ? ERROR_PAUSE_MS : delayMs, signal),
+      sleep: (delayMs, signal) =>
+        this.#hasFailed ? sleep(ERROR_PAUSE_MS, signal) : pollSleep(delayMs, signal),
       logger: log,
     });
   }

@@ -41,7 +41,7 @@ export interface KeyKeeperOptions extends EnclaveSettings {
   readonly firstStartFile: string;
   /** The site's hosts. A trial on the embedded database has none. */
   readonly registry: HostRegistry | undefined;
-  readonly server: Pick<SlotOptions, "blocks" | "database" | "enclave" | "userCapacity">;
+  readonly server: Pick<SlotOptions, "blocks" | "database" | "enclave" | "userCapacity" | "pollSleep">;
   readonly readNetworkBlockCount: (signal: AbortSignal) => Promise<bigint>;
   /** Adopts any newer files of the other hosts, and returns this host's. */
   readonly exchangeFiles: (others: readonly Host["files"][]) => Host["files"];

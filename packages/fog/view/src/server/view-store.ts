@@ -59,7 +59,7 @@ export class ViewStore implements StoreConnection, AsyncDisposable {
     this.#loading = new PeriodicTask((signal) => this.#load(signal), {
       name: "loading of records",
       intervalMs: pollIntervalMs,
-      sleep: pollSleep,
+      sleep: (delayMs, signal) => (this.#isFailing ? sleep : pollSleep)(delayMs, signal),
       logger: options.log,
     });
   }

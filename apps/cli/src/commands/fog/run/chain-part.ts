@@ -8,6 +8,8 @@ import { openBlockSources } from "../../../network/block-sources.ts";
 import type { PartContext, StartedPart } from "./part-context.ts";
 
 const POLL_SECONDS = 1;
+/** The longest time between polls of any two nodes. Ten nodes that are each polled once a second have this spacing. */
+const POLL_SPACING_MS = 100;
 
 /** Starts the ledger sync and the watcher. The part is ready after its first sync, even if the network is unreachable later. */
 export async function startChain(context: PartContext): Promise<StartedPart> {
@@ -48,7 +50,7 @@ export async function startChain(context: PartContext): Promise<StartedPart> {
     ...task,
     acceptOrigin: true,
     signal: stop.signal,
-    pollIntervalMs: POLL_SECONDS * 1_000,
+    pollIntervalMs: Math.min(POLL_SECONDS * 1_000, POLL_SPACING_MS * peers.length),
     observeIndexing(share) {
       indexedShare = share;
     },

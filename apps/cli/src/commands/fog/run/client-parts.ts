@@ -3,6 +3,7 @@
 import type { ShardServer } from "@mobilecoin-ts/fog-shards";
 import {
   createClientAuthenticator,
+  LedgerWritePacer,
   startLedger,
   startReport,
   startView,
@@ -50,7 +51,7 @@ export async function startLedgerPart(context: PartContext): Promise<StartedPart
 }
 
 async function describeServer(
-  { settings, logger, metrics, signal, onFatal }: PartContext,
+  { settings, resources, logger, metrics, signal, onFatal }: PartContext,
   program: "view" | "ledger",
 ) {
   const { chain, enclaves, responderId, clientSecrets } = settings;
@@ -61,6 +62,7 @@ async function describeServer(
     responderId,
     authenticator: createClientAuthenticator(clientSecrets),
     growsAutomatically: true,
+    pollSleep: resources.use(new LedgerWritePacer(settings.files.ledger)).sleep,
     logger,
     metrics,
     signal,

@@ -1,5 +1,5 @@
 import { openLedgerBlocks } from "@mobilecoin-ts/fog-blocks";
-import { fetchOwnReport, HostRegistry } from "@mobilecoin-ts/fog-site/internal";
+import { fetchOwnReport, HostRegistry, LedgerWritePacer } from "@mobilecoin-ts/fog-site/internal";
 import { startIngestPart } from "@mobilecoin-ts/fog-site/internal/keys";
 import { readNetworkHeight } from "../../../network/network-height.ts";
 import { replaceWildcard } from "../../../network/wildcard-host.ts";
@@ -28,6 +28,7 @@ export async function startIngest(context: PartContext): Promise<StartedPart> {
         blocks,
         database,
         enclave: await enclaveSite(enclaves.ingest, chain.id),
+        pollSleep: resources.use(new LedgerWritePacer(files.ledger)).sleep,
         ...capacities.ingest,
       },
       readNetworkBlockCount: (deadline) => readNetworkHeight(chain.peers, required, deadline),
