@@ -2,6 +2,7 @@ import { discardWaiting, payEqualAmounts, submitOneAttempt } from "./actors/atte
 import { payAndCancel } from "./actors/cancels.ts";
 import type { Cast } from "./actors/cast.ts";
 import { withdrawConcurrently } from "./actors/concurrent-merges.ts";
+import { followBlocks } from "./actors/following.ts";
 import { exchangeGift } from "./actors/gifts.ts";
 import type { Invoices } from "./actors/invoices.ts";
 import { runKeylessApp } from "./actors/keyless-app.ts";
@@ -91,6 +92,7 @@ function operationsOf(cast: Cast): Action[] {
     nonFogFunds: random.once(2) ? [bySigner(recover)] : [],
     storeLoss: [loseStore],
     upgrade: [upgrade],
+    following: [() => followBlocks(cast)],
   };
   return [
     ...Array.from({ length: 1 + random.below(Math.min(3, 1 + cast.programs.length)) }, () => bySigner(pay)),

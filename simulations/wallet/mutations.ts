@@ -8,6 +8,7 @@ interface WalletMutation extends Mutation<Property> {
 }
 
 const SDK = "packages/wallet/sdk/src";
+const FOG = "packages/protocol/fog/src";
 const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
 const NO_REPEAT_GUARD = {
   file: `${SDK}/payments/calls/repeat-guard.ts`,
@@ -427,6 +428,116 @@ export const MUTATIONS: readonly WalletMutation[] = [
         file: `${SDK}/payments/plan/merge-leases.ts`,
         find: "if (merged.length === 0) return [];",
         replace: "return [];",
+      },
+    ],
+  },
+  {
+    // A followed block's signature is not checked.
+    name: "unsigned-contents",
+    violates: "wrongBalance",
+    features: ["following"],
+    edits: [
+      {
+        file: `${FOG}/block-contents.ts`,
+        find: "if (!ed25519VerifyStrict(leafPublicKey, digestContents(position, encoded), signature)) return undefined;",
+        replace: "",
+      },
+    ],
+  },
+  {
+    // Without that check, a proxy can also invent blocks.
+    name: "unsigned-block-count",
+    violates: "inventedBlocks",
+    features: ["following"],
+    edits: [
+      {
+        file: `${FOG}/block-contents.ts`,
+        find: "if (!ed25519VerifyStrict(leafPublicKey, digestContents(position, encoded), signature)) return undefined;",
+        replace: "",
+      },
+    ],
+  },
+  {
+    // The signature does not cover the block's index.
+    name: "replayed-contents",
+    violates: "wrongBalance",
+    features: ["following"],
+    edits: [
+      {
+        file: `${FOG}/block-contents.ts`,
+        find: "{ chainId, index, encoded }",
+        replace: "{ chainId, index: 0n, encoded }",
+      },
+    ],
+  },
+  {
+    // The signature does not cover the chain id.
+    name: "other-chain-contents",
+    violates: "wrongBalance",
+    features: ["following"],
+    edits: [
+      {
+        file: `${FOG}/block-contents.ts`,
+        find: "{ chainId, index, encoded }",
+        replace: '{ chainId: "", index, encoded }',
+      },
+    ],
+  },
+  {
+    // Any valid certificate chain is trusted.
+    name: "other-authority-contents",
+    violates: "wrongBalance",
+    features: ["following"],
+    edits: [
+      {
+        file: `${FOG}/client/contents-verifier.ts`,
+        find: "if (!equalBytes(authoritySpki, this.#options.authoritySpki)) return undefined;",
+        replace: "",
+      },
+    ],
+  },
+  {
+    // A followed block's spends are not recorded.
+    name: "followed-spend-missed",
+    violates: "wrongBalance",
+    features: ["following"],
+    edits: [
+      {
+        file: `${FOG}/client/received-tx-outs.ts`,
+        find: "entry.spent ??= { blockIndex: index, time: timeOf(spendTimestamp) };",
+        replace: "",
+      },
+    ],
+  },
+  {
+    // A followed block's outputs get a wrong time.
+    name: "followed-wrong-time",
+    violates: "wrongEntry",
+    features: ["following"],
+    edits: [
+      {
+        file: `${FOG}/client/fog-account.ts`,
+        find: "      this.#scan(block);\n      this.#txOuts.noteBlock(block);",
+        replace: "this.#scan({ ...block, timestamp: block.timestamp + 1n }); this.#txOuts.noteBlock(block);",
+      },
+    ],
+  },
+  {
+    // The followed range is stored, but not the outputs that were found in it.
+    name: "followed-output-not-stored",
+    violates: "lostOutput",
+    features: ["following"],
+    edits: [
+      {
+        file: `${FOG}/client/fog-account.ts`,
+        find: "txOuts: this.#txOuts.records,",
+        replace:
+          "txOuts: this.#txOuts.records.filter(({ record }) => record.blockIndex < this.#search.blockCount),",
+      },
+      {
+        file: `${SDK}/sync/fog/fog-outputs.ts`,
+        find: "...this.storedOutputs,",
+        replace: "...this.storedOutputs, outputs: [],",
       },
     ],
   },

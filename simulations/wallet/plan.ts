@@ -1,6 +1,6 @@
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { FuzzRandom } from "../fuzz/random.ts";
-import { FAULTS, type Fault } from "./world/faults.ts";
+import { FAULTS, type Fault, FOLLOWING_FAULTS } from "./world/faults.ts";
 import {
   FRAGMENTED_COINS,
   MAIN_COINS,
@@ -57,7 +57,7 @@ const CONCURRENT_MERGES_ODDS = 25;
 /** The odds of a run with only one round of merges, which crashes and faults interrupt. */
 const MERGE_ROUNDS_ODDS = 25;
 
-export type Feature = keyof typeof FEATURE_ODDS | "concurrentMerges" | "mergeRounds";
+export type Feature = keyof typeof FEATURE_ODDS | "concurrentMerges" | "mergeRounds" | "following";
 
 const FEATURES = Object.keys(FEATURE_ODDS).filter(
   (name): name is keyof typeof FEATURE_ODDS => name in FEATURE_ODDS,
@@ -73,6 +73,8 @@ export interface Plan {
   /** The outputs of block 1. */
   readonly funds: readonly TxOut[];
   readonly tombstoneDistance: bigint;
+  /** The number of empty blocks after block 1. By default, there are none. */
+  readonly emptyBlocks?: number;
   /** The duration of the handshake before each proposal. By default, there is none. */
   readonly handshakeMs?: number;
 }
@@ -115,7 +117,7 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
   // is suspended.
   if (features.has("secondProcess") && random.once(3)) faults.push("stall", "falseAcceptance");
   const has = (...some: Feature[]) => some.some((feature) => features.has(feature));
-  return {
+  const plan = {
     hasRealProofs,
     hasFog,
     features,
@@ -131,6 +133,18 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
       ...(has("gifts", "swaps") ? PARTNER_COINS : []),
     ],
     tombstoneDistance: BigInt(3 + random.below(5)),
+  };
+  const following = new FuzzRandom(seed, 6);
+  return hasFog && !following.once(3) ? addFollowing(plan, following) : plan;
+}
+
+/** Makes the plan's Fog wallets follow blocks. The run starts shortly before their catch-up at 32 blocks. */
+function addFollowing(plan: Plan, random: FuzzRandom): Plan {
+  return {
+    ...plan,
+    features: new Set([...plan.features, "following"]),
+    faults: [...plan.faults, ...FOLLOWING_FAULTS.filter(() => random.once(2))],
+    emptyBlocks: 16 + random.below(11),
   };
 }
 

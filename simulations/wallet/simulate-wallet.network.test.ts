@@ -27,10 +27,15 @@ test("a sample of seeds violates no property, and each seed is reproducible", as
     "lookups",
     "faults",
     "authorizations",
+    "followedBlocks",
+    "catchUps",
+    "rejectedContents",
+    "keptBlockReads",
   ].filter((name) => runs.every(({ counts }) => !counts[name]));
   expect(missing).toEqual([]);
 
-  for (const run of runs.slice(0, 4)) expect(await simulateWallet(run.seed)).toEqual(run);
+  const following = runs.filter(({ counts }) => counts.rejectedContents).slice(0, 2);
+  for (const run of [...runs.slice(0, 4), ...following]) expect(await simulateWallet(run.seed)).toEqual(run);
 }, 120_000);
 
 test("the consensus rules accept the wallets' real signatures and proofs, with and without Fog", async () => {

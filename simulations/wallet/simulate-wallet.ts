@@ -8,6 +8,7 @@ import { runMainPhase } from "./main-phase.ts";
 import type { Violation } from "./oracle/history.ts";
 import { findViolations } from "./oracle/oracle.ts";
 import { describePlan, planOf } from "./plan.ts";
+import { countFollowing } from "./world/count-following.ts";
 import { useDeterministicGlobals } from "./world/deterministic-globals.ts";
 import { World } from "./world/world.ts";
 
@@ -43,6 +44,7 @@ export async function simulateWallet(
     (closesTabAt ?? cancelsAfter) === undefined ? seedPlan : { ...planTwoTabs(seedPlan), ...handshake };
   const clock = new VirtualClock();
   using _globals = useDeterministicGlobals(clock, new FuzzRandom(seed, 4));
+  using following = countFollowing();
   const world = new World(seed, plan, clock);
   const { history, ledger } = world;
   try {
@@ -79,6 +81,7 @@ export async function simulateWallet(
       authorizations: history.authorizations.length,
       crashes: history.crashes,
       faults: world.faults.count,
+      ...following.counts,
     },
   };
 }

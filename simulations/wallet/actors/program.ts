@@ -1,13 +1,16 @@
 import type { Clock, FogAccess, LedgerAccess, TransactionSigner } from "@mobilecoin-ts/sdk";
 import { FogViewAccountKey } from "../../../packages/wallet/sdk/src/signing/account-keys.ts";
 import { markLocal } from "../../../packages/wallet/sdk/src/signing/transaction-signer.ts";
+import { EventHub } from "../../../packages/wallet/sdk/src/wallet/wallet-events.ts";
 import { keyImagesFor } from "../../../packages/wallet/service/src/testing/bare-signer.ts";
 import { MortalProcess } from "../mortal-process.ts";
+import { connectHeldRequests } from "../world/held-requests.ts";
 import { connectNodes, remoteCallFrom } from "../world/nodes.ts";
 import { openSimulatedWallet } from "../world/open-wallet.ts";
 import { ACCOUNT, FOG_ACCOUNT, SAVINGS_INDEX } from "../world/parties.ts";
 import { PlainRecords, type StoreAccess } from "../world/plain-records.ts";
 import type { World } from "../world/world.ts";
+import { keepSynced } from "./keep-synced.ts";
 import { type KeyCustody, Session } from "./session.ts";
 
 interface DeviceOptions {
@@ -115,17 +118,26 @@ export class Program {
     const call = remoteCallFrom(world, process);
     const nodes = connectNodes(world, call, (tx) => world.expose(store.name, tx.prefix, tx));
     const access: LedgerAccess | FogAccess = fog?.connect(nodes, call, clock) ?? nodes;
+    const follows = fog !== undefined && world.plan.features.has("following");
+    if (follows) Object.assign(access, { heldRequests: connectHeldRequests(world, fog, call) });
+    const events = new EventHub();
     const wallet = await openSimulatedWallet(world, {
       ...keysFor(world, this.device),
       access,
       clock,
+      events,
       records: store.open(storeAccessFrom(world, process)),
       subaddresses: world.plan.features.has("payOptions") ? [SAVINGS_INDEX] : [],
       softReservations: world.plan.features.has("softReservations"),
       spendsUnverified: world.plan.features.has("spendsUnverified") && custody !== "spendKey",
       paging,
     });
-    return new Session({ world, wallet, access, clock, custody, name: this.name, store: store.name });
+    // A store that another process also writes can have that process's outputs after a restart.
+    const lineage = this.device.programs.length === 1 ? store : process;
+    const parts = { world, wallet, access, clock, custody, lineage };
+    const session = new Session({ ...parts, name: this.name, store: store.name });
+    if (follows) void keepSynced(session, events);
+    return session;
   }
 }
 

@@ -22,7 +22,8 @@ export async function recordEntries(session: Session, isSettled: boolean): Promi
   }
   // The snapshot describes the last finished sync, whereas the history includes the blocks of a running one.
   if (wallet.blockCount !== balance.blockCount) return;
-  if (!isDeepStrictEqual(session.recordSnapshot(), balance)) return;
+  const { ledgerBlockCount } = balance;
+  if (!isDeepStrictEqual({ ...session.recordSnapshot(), ledgerBlockCount }, balance)) return;
   for (const { blockIndex, kind, origin, amount, paymentId = "" } of entries)
     session.log(`entry in block ${blockIndex}: ${kind} ${amount.value} ${origin} ${paymentId.slice(0, 40)}`);
   world.history.listings.push({ store: session.parts.store, balance, entries, isSettled });

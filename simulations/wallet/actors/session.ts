@@ -26,6 +26,8 @@ interface SessionParts {
   readonly custody: KeyCustody;
   readonly name: string;
   readonly store: string;
+  /** See `BalanceReport.lineage`. */
+  readonly lineage: object;
 }
 
 /** The result of a call, or the code of the error that it threw. */
@@ -55,6 +57,8 @@ export class Session {
   readonly world: World;
   readonly wallet: OpenWallet;
   readonly parts: SessionParts;
+  /** Whether a sync has succeeded since the program issued the subaddress `UNTRACKED`. */
+  hasSearchedNewSubaddress = false;
 
   constructor(parts: SessionParts) {
     this.world = parts.world;
@@ -165,12 +169,15 @@ export class Session {
       new Set(outputs.map((one) => one.globalIndex));
     const report = {
       by: this.parts.name,
+      lineage: this.parts.lineage,
       blockCount: snapshot.blockCount,
+      ledgerBlockCount: this.world.ledger.blockCount,
       totals: new Map([...snapshot.balances].map(([tokenId, { total }]) => [tokenId, total])),
       verified: indices(snapshot.unspent),
       unverified: indices(snapshot.unverified),
       fullyScanned: fullyScannedIn(snapshot),
       isViewOnly: this.parts.custody !== "spendKey",
+      hasSearchedNewSubaddress: this.hasSearchedNewSubaddress,
     };
     this.world.history.balances.push(report);
     return report;

@@ -1,3 +1,4 @@
+import { isAlwaysDelivered } from "../world/fixtures.ts";
 import { fogUserOf } from "../world/fog-hints.ts";
 import { GIFT, UNTRACKED } from "../world/parties.ts";
 import type { History, Violation } from "./history.ts";
@@ -9,7 +10,13 @@ import { describeLeg, type LedgerFacts } from "./read-ledger.ts";
  * cover.
  */
 export function* checkBalances({ balances }: History, { coins }: LedgerFacts): Iterable<Violation> {
-  for (const { by, blockCount, totals, verified, unverified, fullyScanned, isViewOnly } of balances) {
+  for (const report of balances) {
+    const { by, blockCount, ledgerBlockCount, totals, verified, unverified, fullyScanned, isViewOnly } =
+      report;
+    if (blockCount > ledgerBlockCount) {
+      const message = `${by} reported ${blockCount} blocks while the ledger had ${ledgerBlockCount}`;
+      yield { property: "inventedBlocks", message };
+    }
     const unspent = coins.filter(
       ({ blockIndex, spentIn }) =>
         blockIndex < blockCount && (spentIn === undefined || spentIn >= blockCount),
@@ -28,8 +35,9 @@ export function* checkBalances({ balances }: History, { coins }: LedgerFacts): I
         continue;
       }
       if (verified.has(coin.globalIndex) || unverified.has(coin.globalIndex)) continue;
-      if (coin.value === 0n || coin.holder === UNTRACKED) continue;
-      const isVisible = fogUserOf(coin.txOut) !== undefined;
+      const isSearched = report.hasSearchedNewSubaddress && fogUserOf(coin.txOut) === UNTRACKED;
+      if (coin.value === 0n || (coin.holder === UNTRACKED && !isSearched)) continue;
+      const isVisible = isAlwaysDelivered(coin.txOut);
       if (!isVisible && coin.blockIndex >= fullyScanned) continue;
       const message = `${by} omitted ${describeLeg(coin)} (block ${coin.blockIndex}) at ${blockCount} blocks but did not report its balance as incomplete`;
       yield { property: isVisible ? "wrongBalance" : "hiddenFunds", message };

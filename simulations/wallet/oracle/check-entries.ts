@@ -2,7 +2,7 @@
 import { shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { HistoryEntry } from "@mobilecoin-ts/sdk";
-import { fogUserOf } from "../world/fog-hints.ts";
+import { isAlwaysDelivered } from "../world/fixtures.ts";
 import { BURN, GIFT, isOwn, UNTRACKED } from "../world/parties.ts";
 import { isCopiedClaim } from "./check-payments.ts";
 import type { History, Listing, Violation } from "./history.ts";
@@ -54,7 +54,7 @@ function* checkListing(
       ({ holder, blockIndex, txOut }) =>
         holder !== UNTRACKED &&
         !(balance.isViewOnly && holder === GIFT) &&
-        (blockIndex < balance.fullyScanned || fogUserOf(txOut) !== undefined),
+        (blockIndex < balance.fullyScanned || isAlwaysDelivered(txOut)),
     );
     const block = {
       history,

@@ -28,6 +28,8 @@ export type Property =
   | "keystreamReuse"
   | "wrongBalance"
   | "hiddenFunds"
+  | "lostOutput"
+  | "inventedBlocks"
   | "wrongSummary"
   | "wrongEntry"
   | "wrongLookup"
@@ -97,7 +99,11 @@ export interface KeyErrorReport {
 
 export interface BalanceReport {
   readonly by: string;
+  /** An identity that is shared by reports whose states derive from each other, even across restarts. */
+  readonly lineage: object;
   readonly blockCount: bigint;
+  /** The ledger's real block count at the time of the report. */
+  readonly ledgerBlockCount: bigint;
   /** The balances, keyed by token ID. */
   readonly totals: ReadonlyMap<bigint, bigint>;
   /** The global indices of the outputs that the totals are based on. */
@@ -106,6 +112,8 @@ export interface BalanceReport {
   /** The number of blocks for which the wallet claims to know all outputs, including outputs that Fog cannot find. */
   readonly fullyScanned: bigint;
   readonly isViewOnly: boolean;
+  /** Whether the wallet must know the payments to the Fog address of `UNTRACKED`. */
+  readonly hasSearchedNewSubaddress: boolean;
 }
 
 /** All entries of `wallet.history`, with the balance at the time. */

@@ -1,6 +1,7 @@
 import type { Ledger } from "../world/ledger.ts";
 import { checkBalances } from "./check-balances.ts";
 import { checkEntries } from "./check-entries.ts";
+import { checkKeptOutputs, checkTimes } from "./check-following.ts";
 import { checkHints } from "./check-hints.ts";
 import { checkKeyErrors } from "./check-key-errors.ts";
 import { checkLookups } from "./check-lookups.ts";
@@ -33,6 +34,8 @@ export function findViolations(history: History, ledger: Ledger): Violation[] {
     ...checkSeries(history, facts),
     ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
+    ...checkKeptOutputs(history, facts),
+    ...checkTimes(history, ledger.blocks),
     ...checkPrivacy(history),
     ...checkHints(history),
     ...checkOutputCounts(history, facts),

@@ -1,7 +1,7 @@
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 
-const START_DATE = Date.UTC(2026, 0, 1);
+export const START_DATE = Date.UTC(2026, 0, 1);
 
 /**
  * Replaces the platform's clocks and random sources until the result is disposed. This is necessary because some SDK
@@ -46,7 +46,8 @@ export function useVirtualTimers(clock: Clock): Disposable {
   };
 }
 
-function replace(target: object, name: string, value: unknown): () => void {
+/** Replaces a property, and returns a function that restores it. */
+export function replace(target: object, name: string, value: unknown): () => void {
   const original = Object.getOwnPropertyDescriptor(target, name);
   Object.defineProperty(target, name, { value, configurable: true, writable: true });
   return () => {

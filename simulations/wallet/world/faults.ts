@@ -21,9 +21,29 @@ const ODDS = {
   stall: 20,
 };
 
-export type Fault = keyof typeof ODDS;
+/** The odds of the faults that apply only if wallets follow blocks. `adversaries/proxy.ts` describes the attacks. */
+const FOLLOWING_ODDS = {
+  alteredContents: 6,
+  inventedBlocks: 20,
+  replayedContents: 12,
+  otherAuthority: 15,
+  withheldContents: 10,
+  /** Fog view receives no blocks for a while. */
+  ingestOutage: 15,
+  /** Like `ingestOutage`, but Fog view then reports those blocks as missed, and changes all search keys. */
+  lostIngressKey: 15,
+  /** Fog view counts a block, but delivers one of its records several blocks later or never. */
+  lateRecord: 1,
+};
+
+const ALL_ODDS = { ...ODDS, ...FOLLOWING_ODDS };
+
+export type Fault = keyof typeof ALL_ODDS;
 
 export const FAULTS = Object.keys(ODDS).filter((name): name is Fault => name in ODDS);
+export const FOLLOWING_FAULTS = Object.keys(FOLLOWING_ODDS).filter(
+  (name): name is Fault => name in FOLLOWING_ODDS,
+);
 
 /** Decides when the faults that are enabled in a run occur. */
 export class Faults {
@@ -39,7 +59,7 @@ export class Faults {
   }
 
   occurs(fault: Fault): boolean {
-    if (!this.isActive || !this.#enabled.has(fault) || !this.#random.once(ODDS[fault])) return false;
+    if (!this.isActive || !this.#enabled.has(fault) || !this.#random.once(ALL_ODDS[fault])) return false;
     this.count++;
     return true;
   }

@@ -2,7 +2,7 @@
 import { Scalar } from "@mobilecoin-ts/curve";
 import { blockVersion, createTxOut, fakeFogHint, type TxOut } from "@mobilecoin-ts/transaction";
 import { FuzzRandom } from "../../fuzz/random.ts";
-import { hintFor } from "./fog-hints.ts";
+import { fogUserOf, hintFor } from "./fog-hints.ts";
 import {
   ADVERSARY,
   CHAT_ACCOUNTS,
@@ -12,6 +12,7 @@ import {
   MAIN,
   PARTNER,
   SAVINGS,
+  UNTRACKED,
 } from "./parties.ts";
 
 export const BLOCK_VERSION = blockVersion(4);
@@ -58,3 +59,19 @@ export const ROUND_COINS = FRAGMENTED_COINS.slice(0, 12);
 export const CHAT_SECOND_TOKEN_COINS = CHAT_ACCOUNTS.flatMap(({ main }) => coins(1, main, 1n));
 /** Enough outputs for the first chat account to make two payments that each need a merge. */
 export const CHAT_MERGE_COINS = CHAT_ACCOUNTS.slice(0, 1).flatMap(({ main }) => coins(34, main, 0n));
+/** A payment that is only in forged blocks. */
+export const COUNTERFEIT_COIN = coin(MAIN, 0n);
+/** A deposit whose record Fog view may delay or withhold. */
+export const UNRELIABLE_COIN = coin(MAIN, 0n);
+/** Payments that arrive while wallets follow blocks. */
+export const DEPOSITS = [
+  ...coins(2, MAIN, 0n),
+  UNRELIABLE_COIN,
+  coin(MAIN, 0n, { isHidden: true }),
+  coin(UNTRACKED, 0n),
+];
+
+/** Returns whether every Fog wallet that tracks an output's subaddress must receive its record. */
+export function isAlwaysDelivered(txOut: TxOut): boolean {
+  return txOut !== UNRELIABLE_COIN && fogUserOf(txOut) !== undefined;
+}

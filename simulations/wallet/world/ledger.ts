@@ -30,9 +30,12 @@ export class Ledger {
   readonly #outputs: TxOut[] = [];
   readonly #keyImages = new Set<string>();
   readonly #publicKeys = new Set<string>();
+  readonly #readTime: (() => bigint) | undefined;
   #pool: Tx[] = [];
 
-  constructor(proofs: ProofChecker | undefined) {
+  /** @param readTime Returns a new block's time in Unix seconds. By default, blocks have none. */
+  constructor(proofs: ProofChecker | undefined, readTime?: () => bigint) {
+    this.#readTime = readTime;
     this.proofs = proofs;
   }
 
@@ -127,7 +130,7 @@ export class Ledger {
       firstTxOutIndex: BigInt(this.#outputs.length),
       outputs,
       keyImages: transactions.flatMap(({ signature }) => keyImagesOf(signature)),
-      signedAt: undefined,
+      signedAt: this.#readTime?.(),
       transactions,
     };
     this.blocks.push(block);

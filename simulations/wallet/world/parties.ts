@@ -8,6 +8,7 @@ import {
   type PublicAddress,
 } from "@mobilecoin-ts/account";
 import { Point, type Scalar } from "@mobilecoin-ts/curve";
+import { AUTHORITY_SPKI } from "./report-signers.ts";
 
 /** An address that can hold outputs, with the view key that opens them. */
 export interface Holder {
@@ -22,7 +23,7 @@ const keysFrom = (byte: number) => AccountKey.fromRootEntropy(new Uint8Array(32)
 
 /** The account under test. */
 export const ACCOUNT = keysFrom(1);
-const FOG = { reportUrl: "fog://fog.test", reportId: "", authoritySpki: Uint8Array.of(1) };
+const FOG = { reportUrl: "fog://fog.test", reportId: "", authoritySpki: AUTHORITY_SPKI };
 export const FOG_ACCOUNT = ACCOUNT.withFog(FOG);
 /** The counterparty of gifts and swaps. */
 export const PARTNER_KEYS = keysFrom(2);
@@ -45,7 +46,7 @@ function lookalike(name: string, owner: Holder, viewKey: Scalar): Holder {
 
 /** The index of a subaddress that all of the account's wallets track. */
 export const SAVINGS_INDEX = 1n;
-/** The index of a subaddress that a wallet tracks only after the subaddress has been specified in `changeTo`. */
+/** The index of a subaddress that a wallet tracks only after the app has issued it or specified it in `changeTo`. */
 export const UNTRACKED_INDEX = 2n ** 40n;
 
 export const MAIN = holder("main", ACCOUNT, 0n);

@@ -9,6 +9,7 @@ import { FuzzRandom } from "../../fuzz/random.ts";
 import { History } from "../oracle/history.ts";
 import { describeOutputs, fingerprintOf } from "../oracle/read-ledger.ts";
 import type { Plan } from "../plan.ts";
+import { START_DATE } from "./deterministic-globals.ts";
 import { Faults } from "./faults.ts";
 import { ADVERSARY_COINS } from "./fixtures.ts";
 import { Fog } from "./fog.ts";
@@ -52,14 +53,19 @@ export class World {
     this.plan = plan;
     this.random = new FuzzRandom(seed, 1);
     this.bytes = (length) => entropy.bytes(length);
-    this.ledger = new Ledger(plan.hasRealProofs ? new ProofChecker() : undefined);
+    const readTime = plan.features.has("following")
+      ? () => BigInt(Math.floor((START_DATE + clock.now()) / 1000))
+      : undefined;
+    this.ledger = new Ledger(plan.hasRealProofs ? new ProofChecker() : undefined, readTime);
     if (plan.features.has("upgrade")) this.ledger.blockVersion = blockVersion(3);
     this.faults = new Faults(plan.faults, new FuzzRandom(seed, 3));
-    this.fog = plan.hasFog ? new Fog(this.ledger, this.faults) : undefined;
+    this.fog = plan.hasFog ? new Fog(this) : undefined;
     this.account = plan.hasFog ? FOG_ACCOUNT : ACCOUNT;
     this.blockMs = plan.hasFog ? 500 : 100;
     this.ledger.mint(ADVERSARY_COINS);
     this.mint(plan.funds);
+    for (let i = 0; i < (plan.emptyBlocks ?? 0); i++) this.ledger.mint([]);
+    this.fog?.catchUp();
   }
 
   log(actor: string, text: string): void {

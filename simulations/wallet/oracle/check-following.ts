@@ -1,0 +1,38 @@
+import type { Block } from "../world/ledger.ts";
+import type { History, Violation } from "./history.ts";
+import { describeLeg, type LedgerFacts } from "./read-ledger.ts";
+
+/**
+ * Checks that a wallet keeps each output that it found while it synced the output's block, even if Fog view never reports it.
+ * Only a restart from a state before that block may lose it. Other devices need not have the output.
+ */
+export function* checkKeptOutputs({ balances }: History, { coins }: LedgerFacts): Iterable<Violation> {
+  for (const reports of Map.groupBy(balances, ({ lineage }) => lineage).values()) {
+    for (const coin of coins) {
+      let wasCovered = false;
+      let wasFound = false;
+      for (const { by, blockCount, verified, unverified } of reports) {
+        if (coin.spentIn !== undefined && coin.spentIn < blockCount) continue;
+        const isCovered = coin.blockIndex < blockCount;
+        const isListed = verified.has(coin.globalIndex) || unverified.has(coin.globalIndex);
+        if (!wasCovered) wasFound = isListed;
+        wasCovered = isCovered;
+        if (!isCovered || !wasFound || isListed) continue;
+        const message = `${by} lost ${describeLeg(coin)} (block ${coin.blockIndex}) at ${blockCount} blocks`;
+        yield { property: "lostOutput", message };
+      }
+    }
+  }
+}
+
+/** Checks that each time in a history is that of the entry's block. */
+export function* checkTimes({ listings }: History, blocks: readonly Block[]): Iterable<Violation> {
+  for (const { balance, entries } of listings) {
+    for (const { blockIndex, time } of entries) {
+      const expected = blocks[Number(blockIndex)]?.signedAt;
+      if (time === undefined || time === expected) continue;
+      const message = `the history of ${balance.by} has the time ${time} in block ${blockIndex}, expected ${expected}`;
+      yield { property: "wrongEntry", message };
+    }
+  }
+}
