@@ -46,9 +46,8 @@ export interface MergeStep {
   readonly fee: bigint;
   /**
    * Sends the merge, and resolves when a node has accepted it. The wallet tracks it to completion even if the caller requests
-   * no further steps. If a concurrent call
-   * has spent the step's outputs, it merges other outputs for at most the same fee, or returns the concurrent merge that
-   * has reached the goal. Throws the same errors as `OpenWallet.pay`.
+   * no further steps. If a concurrent call has spent the step's outputs, it merges other outputs for at most the same fee, or
+   * returns the concurrent merge that has reached the goal. Throws the same errors as `OpenWallet.pay`.
    */
   readonly approve: () => Promise<Payment>;
 }
