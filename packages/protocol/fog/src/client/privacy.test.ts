@@ -6,6 +6,7 @@ import {
   createTxOut,
   encryptFogHint,
   recordOfTxOut,
+  SubaddressTable,
   txOutRecordCodec,
 } from "@mobilecoin-ts/transaction";
 import { describe, expect, test } from "vitest";
@@ -450,6 +451,60 @@ describe("a wallet that follows blocks", () => {
 
     fog.wallet = fog.open(fog.wallet.store());
     expect((await fog.follow([])).messages).not.toEqual([]);
+  });
+
+  test("follows several blocks at once, including a spend of their own output and of another account's", async () => {
+    const { fog } = await followUpTo(3, () => []);
+    const first = fog.append([0n, 0n]);
+    const { txOuts } = await fog.open().sync();
+    const second = fog.append([], [keyImageAt(1), txOuts[0]!.keyImage]);
+    expect((await fog.sync(5n, [first, second])).messages).toEqual([]);
+    expect(fog.wallet.snapshot.txOuts.map(({ spent }) => spent?.blockIndex)).toEqual([4n, undefined]);
+
+    const third = fog.append([]);
+    fog.append([0n]);
+    await fog.sync(8n, [third, fog.append([])]);
+    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([8n, 3]);
+  });
+
+  test("searches all earlier blocks for a new subaddress, instead of following", async () => {
+    const fog = new ObservedFog();
+    fog.append([7n]);
+    await fog.sync();
+    await fog.follow([7n]);
+    fog.wallet.searchFor(7n);
+    await fog.follow([]);
+    expect(fog.wallet.snapshot).toMatchObject({ blockCount: 4n, isIncomplete: false, txOuts: { length: 2 } });
+  });
+
+  test("checks the spends of outputs whose subaddress has become known, instead of following", async () => {
+    const subaddresses = SubaddressTable.ofAccount(account.viewAccountKey(), [0n]);
+    const { fog } = await followUpTo(1, () => []);
+    fog.wallet = new FogAccount({
+      account,
+      subaddresses,
+      queryView: fog.view.query,
+      ledger: fog.ledger.client,
+    });
+    await fog.sync();
+    await fog.follow([7n]);
+    await fog.follow([]);
+    subaddresses.add(account.subaddress(7n).spendPublicKey, 7n);
+    await fog.follow([]);
+    expect(fog.wallet.snapshot).toMatchObject({ blockCount: 4n, isIncomplete: false, txOuts: { length: 1 } });
+  });
+
+  test("does not take an output for unspent because later blocks do not spend it", async () => {
+    const { fog } = await followUpTo(1, () => []);
+    fog.append([0n]);
+    const { txOuts } = await fog.open().sync();
+    fog.append([], [txOuts[0]!.keyImage]);
+    fog.withholdsRecords = true;
+    await fog.sync();
+    fog.withholdsRecords = false;
+    for (let index = 3; index < 34; index++) await fog.follow([]);
+    expect(fog.open(fog.wallet.store()).snapshot.txOuts).toEqual([]);
+    expect(fog.wallet.snapshot.txOuts).toEqual([]);
   });
 
   test("gets at most 64 blocks ahead of Fog view", async () => {
