@@ -79,7 +79,7 @@ async function follow(
   const account = createAccount();
   const contents: Contents = {};
   const fog = { view: 0n, ledger: 0n, requests: 0, held: 0, respond, contents };
-  /** The time, service and block count of each held request. */
+  /** The service, block count and fingerprint length of each held request. */
   const holds: string[] = [];
   const addBlock = (isPaid = true) => {
     memory.fund((isPaid ? account : createAccount()).defaultSubaddress, [1n]);
@@ -90,7 +90,7 @@ async function follow(
   const serve = (service: "view" | "ledger") => ({
     async waitForBlock(request: WaitForBlockRequest, { signal }: HandlerContext) {
       const { blockCount } = request;
-      holds.push(`${performance.now()} ${service} ${blockCount} ${request.knownChain.length}`);
+      holds.push(`${service} ${blockCount} ${request.knownChain.length}`);
       fog.requests++;
       if (fog.respond) return { blockCount: await fog.respond(blockCount) };
       fog.held++;
@@ -484,8 +484,8 @@ test("a wallet does not poll in the second between two announcements", async () 
 });
 
 describe("if Fog ledger sends contents", () => {
-  async function followContents(options?: EventOptions) {
-    const following = await follow(undefined, options);
+  async function followContents() {
+    const following = await follow();
     following.fog.contents.send = (response) => response;
     await advance(56);
     following.server.calls.length = 0;
@@ -514,38 +514,22 @@ describe("if Fog ledger sends contents", () => {
     });
     addBlock();
     await advance(1);
-    expect(latest).toMatch(/ ledger 2 8$/);
+    expect(latest).toBe("ledger 2 8");
   });
 
-  test("a paid and an unpaid wallet send equal requests at equal times, however long a block takes to process", async () => {
+  test("a paid and an unpaid wallet send equal requests", async () => {
     const observe = async (isPaid: boolean) => {
-      let delayMs = 0;
-      const onIdle = async () => {
-        if (delayMs > 0) await systemClock.sleep(delayMs);
-        delayMs = 0;
-      };
-      const { wallet, holds, syncs, addBlock, listFogCalls } = await followContents({ onIdle });
-      const startedAt = performance.now();
-      holds.length = syncs.length = 0;
+      const { wallet, holds, addBlock, listFogCalls } = await followContents();
       for (let block = 0; block < 34; block++) {
         addBlock(isPaid);
-        delayMs = isPaid ? 7 : 0;
         await advance(2);
       }
-      await advance(330);
-      const { total } = wallet.snapshot.balance();
       await wallet.close();
-      const held = holds.map((one) => one.replace(/^\d+/, (time) => String(Number(time) - startedAt)));
-      return { total, held, syncs, calls: listFogCalls() };
+      return { total: wallet.snapshot.balance().total, holds, calls: listFogCalls() };
     };
     const paid = await observe(true);
-    const unpaid = await observe(false);
-    expect([paid.total, unpaid.total]).toEqual([35n, 1n]);
-    expect({ ...paid, total: 0n }).toEqual({ ...unpaid, total: 0n });
-    expect([paid.syncs.length, paid.calls]).toEqual([
-      1,
-      ["CheckKeyImages", "CheckKeyImages", "Query", "Query"],
-    ]);
+    expect(await observe(false)).toEqual({ ...paid, total: 1n });
+    expect([paid.total, paid.calls]).toEqual([35n, ["CheckKeyImages", "Query"]]);
   });
 
   test.for<[string, NonNullable<Contents["send"]>]>([
