@@ -68,17 +68,20 @@ test("a store that Fog deceived keeps only its real payment, under the same id, 
   }
   const options = { account: generateMnemonic(), store: memoryStore() };
   const ann = await open("ann", { account: generateMnemonic(), store: memoryStore() });
-  const trusting = await open("bot", { ...options, verifyBlocks: false });
+  const first = await open("bot", { ...options, verifyBlocks: false });
   await kit.fund(ann.wallet.address, "600 MOB");
-  const to = trusting.wallet.address;
+  const to = first.wallet.address;
   await (await ann.wallet.pay({ to, amount: "1 MOB" })).confirmed();
   const unsent = await ann.wallet.prepare({ to, amount: "500 MOB" });
   const { publicKey } = unsent.transactionOutputs.find(({ role }) => role === "payee")!;
   const built = await ann.wallet.transaction(unsent.id);
   if (built === undefined || !("tx" in built)) throw new Error("expected a signed transaction");
+  // An open wallet would follow the real block, and query Fog view for it only later.
+  await first.close();
   await inventOutput(
     txOutCodec.encode(built.tx.prefix.outputs.find((one) => equalBytes(one.publicKey, publicKey))!),
   );
+  const trusting = await open("bot", { ...options, verifyBlocks: false });
   await expect.poll(trusting.listReceived, PATIENTLY).toHaveLength(2);
   const [real, invented] = await trusting.listReceived();
   expect(invented?.amount.value).toBe(500n * MOB);

@@ -107,9 +107,18 @@ test("a response has at most eight blocks", async () => {
 });
 
 test("blocks that exceed the size limit alone or together have no contents, and are read once", async () => {
+  const readKey = vi.fn(() => firstSigner.privateKey);
+  signer = {
+    chain: firstSigner.chain,
+    get privateKey() {
+      return readKey();
+    },
+  };
   const start = await grow(1, 100);
   for (const _ of [1, 2]) expect(await wait(start)).toMatchObject(WITHOUT_CONTENTS);
+  expect(readKey).not.toHaveBeenCalled();
   await grow(2, 50);
+  expect(await wait(start)).toMatchObject(WITHOUT_CONTENTS);
   for (const _ of [1, 2]) expect(await wait(start + 1n)).toMatchObject(WITHOUT_CONTENTS);
   expect((await wait(start + 2n)).blocks).toHaveLength(1);
   expect(reads).toHaveBeenCalledTimes(3);
