@@ -9,8 +9,10 @@ import { completedSteps, hasCompletedPlan, type MergeState } from "./merging.ts"
 import { messages } from "./messages.ts";
 import "./merge-page.css";
 
-/** The estimated time for one merge payment, from building it to its inclusion in the ledger. */
-const SECONDS_PER_STEP = 8;
+/** The estimated time to build and send one merge. */
+const SECONDS_PER_MERGE = 2;
+/** The estimated wait for the ledger. Merges are sent in rounds, so most of them share it. */
+const WAIT_SECONDS = 6;
 
 export interface MergePageProps {
   readonly amount: bigint;
@@ -69,7 +71,7 @@ function MergeReview({ amount, cost, state, maxWithoutMerging, onMerge }: MergeP
     send: (maxFee) => onMerge(maxFee).then(() => undefined),
   });
   const fees = ("cost" in review.state ? review.state.cost : cost).fee * BigInt(merges);
-  const seconds = merges * SECONDS_PER_STEP;
+  const seconds = merges * SECONDS_PER_MERGE + WAIT_SECONDS;
   const time =
     seconds < 90 ? messages.seconds(number(seconds)) : messages.minutes(number(Math.ceil(seconds / 60)));
   return (
