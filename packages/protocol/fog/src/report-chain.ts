@@ -14,6 +14,9 @@ export interface ReportChain {
 /** The SubjectPublicKeyInfo prefix that precedes a 32-byte Ed25519 key (RFC 8410). */
 const ED25519_SPKI = Uint8Array.of(0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00);
 
+/** The size limit of a chain, which is far above any real one. Parsed certificates are cached, and take much more memory. */
+const MAX_CHAIN_BYTES = 32 * 1024;
+
 /**
  * Verifies a report server's certificate chain from the leaf to a self-signed root (07 section 2.5). This does not make
  * the root trusted: the address must also endorse it.
@@ -21,6 +24,9 @@ const ED25519_SPKI = Uint8Array.of(0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x6
  * @throws FogError `Authority`.
  */
 export function verifyReportChain(chain: readonly Uint8Array[], time: Date): ReportChain {
+  const bytes = chain.reduce((sum, { length }) => sum + length, 0);
+  if (bytes > MAX_CHAIN_BYTES)
+    throw rejection(`expected a certificate chain of at most ${MAX_CHAIN_BYTES} bytes, got ${bytes}`);
   const certificates = certificatesOf(chain);
   const [leaf] = certificates;
   const root = certificates.at(-1);

@@ -1,5 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { concat, ed25519PublicKey } from "@mobilecoin-ts/crypto";
+import { createDevelopmentRoot, distinguishedName, parseCertificate } from "@mobilecoin-ts/attestation";
+import { der, extension } from "@mobilecoin-ts/attestation/internal";
+import { bytesToHex, concat, ed25519PublicKey, ed25519VerifyStrict, hexToBytes } from "@mobilecoin-ts/crypto";
 import { blockVersion, createTxOut, ENCRYPTED_FOG_HINT_LENGTH, txOutCodec } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
 import { type BlockContents, fingerprintChain, MAX_CONTENTS, signBlockContents } from "../block-contents.ts";
@@ -64,6 +66,7 @@ test("returns signed blocks, and needs the chain only once", () => {
 test.for<[string, HeldResponse]>([
   ["no blocks", respond([])],
   ["no chain", respond([sign(5n)], { chain: [] })],
+  ["an oversized chain", respond([sign(5n)], { chain: [...chain, new Uint8Array(32 * 1024)] })],
   ["a damaged chain", respond([sign(5n)], { chain: [Uint8Array.of(1)] })],
   [
     "another authority",
@@ -92,6 +95,42 @@ test.for<[string, HeldResponse]>([
   ],
 ])("rejects a response with %s", ([, response]) => {
   expect(createVerifier().verify(5n, response)).toBeUndefined();
+});
+
+test.for([
+  ["no special purpose", {}, true],
+  ["the purpose of an authority", { pathLength: 0 }, false],
+  [
+    "a TLS purpose",
+    { extensions: [extension("2.5.29.37", der.sequence(der.oid("1.3.6.1.5.5.7.3.1")))] },
+    false,
+  ],
+] as const)("checks a signing certificate with %s", async ([, purpose, isAccepted]) => {
+  const authority = await createDevelopmentRoot({ now: new Date() });
+  const { der: root, spki, notBefore, notAfter } = parseCertificate(authority.root.der);
+  const subject = distinguishedName("leaf");
+  const publicKey = ed25519PublicKey(privateKey);
+  const leaf = authority.issue({
+    serial: Uint8Array.of(1),
+    subject,
+    publicKey,
+    notBefore,
+    notAfter,
+    ...purpose,
+  });
+  const verifier = new ContentsVerifier({ chainId: "test", authoritySpki: spki });
+  expect(verifier.verify(5n, respond([sign(5n)], { chain: [leaf, root] })) !== undefined).toBe(isAccepted);
+});
+
+test("signs the digest that an independent implementation computed", () => {
+  const signed = signBlockContents(
+    { chainId: "test", index: 5n },
+    { ...contents, txOuts: [], spendTimestamp: 7n },
+    privateKey,
+  );
+  const digest = hexToBytes("14ca3ed046f4849bde4ca78d401e778dd286ec3ea4f1ceb53b7f1638dae780e7");
+  expect(bytesToHex(signed.subarray(64))).toBe(`080a1a20${"01".repeat(32)}20072807`);
+  expect(ed25519VerifyStrict(ed25519PublicKey(privateKey), digest, signed.subarray(0, 64))).toBe(true);
 });
 
 test("rejects blocks once the chain has expired", () => {

@@ -1,3 +1,4 @@
+import { parseCertificate } from "@mobilecoin-ts/attestation";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { txOutCodec } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
@@ -36,6 +37,7 @@ interface VerifiedChain {
 }
 
 const NO_BYTES = new Uint8Array(0);
+const EXTENDED_KEY_USAGE = "2.5.29.37";
 
 /** Verifies the blocks in held responses. Its results do not depend on the account's keys or outputs. */
 export class ContentsVerifier {
@@ -74,6 +76,9 @@ export class ContentsVerifier {
   #verifyChain(chain: readonly Uint8Array[], time: Date): VerifiedChain | undefined {
     const { leafPublicKey, authoritySpki } = verifyReportChain(chain, time);
     if (!equalBytes(authoritySpki, this.#options.authoritySpki)) return undefined;
+    // A key that the root has certified for another purpose, such as a proxy's TLS key, must not sign blocks.
+    const leaf = parseCertificate(chain[0]!);
+    if (leaf.isAuthority || leaf.extensions.has(EXTENDED_KEY_USAGE)) return undefined;
     return { fingerprint: fingerprintChain(chain), leafPublicKey, expiresAt: findChainExpiry(chain) };
   }
 
