@@ -18,8 +18,7 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     const name = `startup.${kind}.${records}.`;
     return {
       name,
-      // Release 0.2 would take over an hour to load the larger size.
-      isComparable: records <= 1_000_000,
+      isComparable: true,
       measure: async () =>
         (await import("./startup-figures.ts")).startupFigures(name, { kind, records, seconds }),
     };
@@ -88,7 +87,7 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     {
       name: "poll.",
       isComparable: true,
-      measure: async () => (await import("./poll-figures.ts")).pollFigures(isQuick ? 500 : 5000),
+      measure: async () => (await import("./poll-figures.ts")).pollFigures(isQuick ? 500 : 10_000),
     },
     {
       name: "view.",

@@ -1,18 +1,20 @@
 /** `npm run bench -- fog`: measures Fog's maps, services and enclaves in isolation. */
-import { fork } from "node:child_process";
-import { join } from "node:path";
+import { execFileSync, fork } from "node:child_process";
+import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
-import { otherCommit } from "../../testkit/commits/other-commit.ts";
-import { benchmarks } from "./benchmarks.ts";
+import { type OtherCommit, otherCommit } from "../../testkit/commits/other-commit.ts";
+import { type Benchmark, benchmarks } from "./benchmarks.ts";
 import { type Figure, printFigures } from "./figure.ts";
 
-const USAGE = `usage: npm run -s bench -- fog [--only PREFIX] [--against COMMIT] [--quick] [--json]
+const PUBLISHER = "packages/devnet/src/nodes/publisher.ts";
+
+const USAGE = `usage: npm run -s bench -- fog [--only PREFIXES] [--against COMMIT] [--quick] [--json]
 
 Measures Fog's oblivious maps, server startup and a host's restart with up to 10 million records, query throughput, overload,
-poll sizes, ingest, the delay from Confirm to the recipient's balance, an idle wallet's requests, and fog run against separate servers.
+a wallet's bytes and round trips, ingest, the delay from Confirm to the recipient's balance, an idle wallet's requests, and fog run against separate servers.
 Run it on an idle machine with two cores and 16 GB of memory.
-  --only PREFIX     run only the benchmarks whose names start with PREFIX, such as map.
-  --against COMMIT  also run the map, startup, restart, call, poll, ingest and payment benchmarks in another commit or a release, such as 0.3, and print the ratios
+  --only PREFIXES   run only the benchmarks whose names start with one of these, such as map. or poll.,payment.visible
+  --against COMMIT  also run the map, startup, restart, call, poll, ingest and payment benchmarks in another commit or a release, such as 0.11, and print the ratios
   --quick           use small maps and few payments, for a rough result
   --json            print one JSON object
 `;
@@ -50,12 +52,27 @@ function run(name: string, directory: string, execPath: string): Promise<readonl
   });
 }
 
-const selected = benchmarks(options.quick).filter(
-  ({ name }) => name.startsWith(options.only) || options.only.startsWith(name),
-);
-if (selected.length === 0) {
-  process.stderr.write(`no benchmark name starts with "${options.only}"\n`);
-  process.exit(2);
+/** Runs a benchmark in another commit. Its devnet gets this commit's archive publisher, which stands in for production's. */
+async function runIn(other: OtherCommit, name: string): Promise<readonly Figure[]> {
+  other.lend("bench/ledger/first-sync", "compared/ledger");
+  other.lend(PUBLISHER, dirname(PUBLISHER));
+  try {
+    return await run(name, other.lend("bench/fog"), other.node);
+  } finally {
+    // Tests share the checkout.
+    execFileSync("git", ["checkout", "--quiet", "--", "packages"], { cwd: other.directory });
+  }
+}
+
+const selected = new Set<Benchmark>();
+const all = benchmarks(options.quick);
+for (const prefix of options.only.split(",")) {
+  const matches = all.filter(({ name }) => name.startsWith(prefix) || prefix.startsWith(name));
+  if (matches.length === 0) {
+    process.stderr.write(`no benchmark name starts with "${prefix}"\n`);
+    process.exit(2);
+  }
+  for (const benchmark of matches) selected.add(benchmark);
 }
 const other = options.against === undefined ? undefined : otherCommit(options.against);
 const results: Figure[] = [];
@@ -65,8 +82,7 @@ for (const { name, isComparable } of selected) {
   let baselines: readonly Figure[] = [];
   if (other !== undefined && isComparable) {
     process.stderr.write(`measuring ${name} in ${other.name} ...\n`);
-    other.lend("bench/ledger/first-sync", "compared/ledger");
-    baselines = await run(name, other.lend("bench/fog"), other.node);
+    baselines = await runIn(other, name);
   }
   for (const figure of figures) {
     const baseline = baselines.find((candidate) => candidate.name === figure.name)?.value;

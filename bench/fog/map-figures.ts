@@ -23,9 +23,7 @@ export function lookupFigures(kind: "view" | "key-images", exponent: number, sec
   const count = LOAD_FACTOR * 2 ** exponent;
   for (let first = 0; first < count; first += LOAD_BATCH) {
     const ids = Array.from({ length: Math.min(LOAD_BATCH, count - first) }, (_, i) => first + i + 1);
-    // Release 0.2 cannot load entries in bulk.
-    if (typeof map.load === "function") map.load(encode(ids, keySize), encode(ids, valueSize));
-    else for (const id of ids) map.set(encode([id], keySize), encode([id], valueSize));
+    map.load(encode(ids, keySize), encode(ids, valueSize));
   }
   const missing = new Uint8Array(valueSize);
   const query = () => {

@@ -1,56 +1,122 @@
-import { AccountKey } from "@mobilecoin-ts/account";
-import { type EnclaveCall, FogAccount, LedgerClient } from "@mobilecoin-ts/fog/client";
-import { MemoryLedgerService, MemoryView } from "@mobilecoin-ts/fog/testing";
-import { blockVersion, createTxOut, encryptFogHint } from "@mobilecoin-ts/transaction";
+/** Counts a wallet's bytes and round trips. The services run in memory, because the client determines these numbers. */
+import { randomBytes } from "node:crypto";
+import type { OpenWallet } from "@mobilecoin-ts/sdk";
+import { blockVersion, createTxOut } from "@mobilecoin-ts/transaction";
 import type { Figure } from "./figure.ts";
+import { MemoryLink, type Traffic } from "./memory-link.ts";
 
-/**
- * Measures the bytes that a wallet exchanges with Fog view and Fog ledger in an idle poll and in a poll after a new
- * block. It counts requests and responses before encryption, without transport headers. The services run in memory,
- * because the client determines these sizes.
- *
- * @param outputs The number of unspent outputs in the wallet.
- */
+const MOB = 10n ** 12n;
+const SMALL_WALLET_OUTPUTS = 10;
+const MERGE = { outputs: 120, needed: 100n };
+/** A wallet that follows blocks catches up with Fog view at multiples of this block count. */
+const CATCH_UP_BLOCKS = 32;
+const MEASURED_BLOCKS = 2 * CATCH_UP_BLOCKS;
+/** It is long enough for a sync, and too short for a held request to expire. */
+const BLOCK_INTERVAL_MS = 10_000;
+const DAY_MS = 86_400_000;
+
+/** @param outputs The number of unspent outputs in the large wallet. */
 export async function pollFigures(outputs: number): Promise<Figure[]> {
-  const account = AccountKey.random();
-  const view = new MemoryView();
-  const ledger = new MemoryLedgerService();
-  const appendBlock = (count: number, { defaultSubaddress: recipient }: AccountKey): void => {
-    const txOuts = Array.from({ length: count }, () => {
-      const eFogHint = encryptFogHint(view.ingressPublicKey, recipient);
-      const amount = { value: 1n, tokenId: 0n };
-      return createTxOut({ blockVersion: blockVersion(4), amount, recipient, eFogHint }).txOut;
-    });
-    view.append(txOuts);
-    ledger.append(txOuts);
-  };
-
-  let bytes = 0;
-  const counted =
-    (call: EnclaveCall): EnclaveCall =>
-    async (request, options) => {
-      const response = await call(request, options);
-      bytes += request.plaintext.length + (request.aad?.length ?? 0) + response.length;
-      return response;
-    };
-  const wallet = new FogAccount({
-    account,
-    queryView: counted(view.query),
-    ledger: new LedgerClient({ ...ledger.services, checkKeyImages: counted(ledger.services.checkKeyImages) }),
-  });
-  const pollBytes = async (): Promise<number> => {
-    bytes = 0;
-    const { length } = (await wallet.sync()).txOuts;
-    if (length !== outputs) throw new Error(`expected ${outputs} outputs in the wallet, got ${length}`);
-    return bytes;
-  };
-
-  appendBlock(outputs, account);
-  await pollBytes();
-  const idle = await pollBytes();
-  appendBlock(2, AccountKey.random());
+  const small = await measureSyncs(SMALL_WALLET_OUTPUTS);
+  const large = await measureSyncs(outputs);
+  const idle = await measureIdleDay();
   return [
-    { name: `poll.${outputs}.idle`, value: idle, unit: "bytes" },
-    { name: `poll.${outputs}.block`, value: await pollBytes(), unit: "bytes" },
+    ...small.figures,
+    ...large.figures,
+    { name: "poll.block.growth", value: large.blockBytes / small.blockBytes, unit: "×" },
+    { name: "poll.idle.requests", value: idle.requests, unit: "per day" },
+    { name: "poll.idle.bytes", value: idle.bytes, unit: "bytes per day" },
+    { name: `poll.merge.${MERGE.needed}`, value: await countMergeRoundTrips(), unit: "round trips" },
   ];
+}
+
+/** Measures a wallet's restore, the blocks that arrive while it is visible, and one block that it learns of by calling `sync`. */
+async function measureSyncs(outputs: number) {
+  using link = await MemoryLink.create();
+  await using wallet = await openFundedWallet(link, outputs);
+  const restore = await link.measure(() => wallet.sync());
+  const { total } = wallet.snapshot.balance();
+  if (total !== BigInt(outputs) * MOB) throw new Error(`expected ${outputs} MOB, got ${total} picoMOB`);
+
+  const blocks = await whileVisible(link, wallet, async () => {
+    while (Number(wallet.blockCount) % CATCH_UP_BLOCKS !== 0) await followPayment(link, wallet);
+    return link.measure(async () => {
+      for (let i = 0; i < MEASURED_BLOCKS; i++) await followPayment(link, wallet);
+    });
+  });
+  appendPayment(link);
+  const query = await link.measure(() => wallet.sync());
+
+  const name = `poll.${outputs}`;
+  const blockBytes = blocks.bytes / MEASURED_BLOCKS;
+  const figures: Figure[] = [
+    { name: `${name}.restore`, value: restore.roundTrips, unit: "round trips" },
+    { name: `${name}.restore.bytes`, value: restore.bytes, unit: "bytes" },
+    { name: `${name}.block`, value: blockBytes, unit: "bytes" },
+    { name: `${name}.query`, value: query.bytes, unit: "bytes" },
+  ];
+  return { figures, blockBytes };
+}
+
+async function measureIdleDay(): Promise<Traffic> {
+  using link = await MemoryLink.create();
+  await using wallet = await openFundedWallet(link, SMALL_WALLET_OUTPUTS);
+  return await whileVisible(link, wallet, async () => {
+    // From its first block on, a wallet names the certificate chain in each held request.
+    await followPayment(link, wallet);
+    return link.measure(() => link.clock.sleep(DAY_MS));
+  });
+}
+
+async function countMergeRoundTrips(): Promise<number> {
+  using link = await MemoryLink.create();
+  await using wallet = await openFundedWallet(link, MERGE.outputs);
+  await wallet.sync();
+  const amount = MERGE.needed * MOB;
+  const { roundTrips } = await link.measure(async () => {
+    for await (const step of wallet.merge({ amount })) await step.approve();
+  });
+  const { merges } = await wallet.quote({ to: link.createAccount().defaultSubaddress, amount });
+  if (merges !== 0) throw new Error(`expected no further merges, got ${merges}`);
+  return roundTrips;
+}
+
+function openFundedWallet(link: MemoryLink, outputs: number): Promise<OpenWallet> {
+  const account = link.createAccount();
+  link.chain.fund(account.defaultSubaddress, Array(outputs).fill(MOB));
+  return link.openWallet(account);
+}
+
+/** Announces a block with another account's payment: two inputs, and outputs for the payee, the change and the fee. Returns the block count. */
+function appendPayment(link: MemoryLink): bigint {
+  const recipient = link.createAccount().defaultSubaddress;
+  const txOuts = Array.from({ length: 3 }, () => {
+    const eFogHint = link.chain.hintFor(recipient);
+    const amount = { value: MOB, tokenId: 0n };
+    return createTxOut({ blockVersion: blockVersion(4), amount, recipient, eFogHint }).txOut;
+  });
+  const index = link.chain.append(txOuts, [randomBytes(32), randomBytes(32)]);
+  link.announce();
+  return index + 1n;
+}
+
+/** Announces a payment and waits for the block interval. Throws unless the wallet has synced the block by then. */
+async function followPayment(link: MemoryLink, wallet: OpenWallet): Promise<void> {
+  const blockCount = appendPayment(link);
+  await link.clock.sleep(BLOCK_INTERVAL_MS);
+  if (wallet.blockCount !== blockCount)
+    throw new Error(`expected ${blockCount} synced blocks, got ${wallet.blockCount}`);
+}
+
+/** Returns the result of `run`, during which the wallet syncs on its default schedule. Throws if a sync fails. */
+async function whileVisible<T>(link: MemoryLink, wallet: OpenWallet, run: () => Promise<T>): Promise<T> {
+  const stopped = new AbortController();
+  const follow = async () => {
+    for await (const event of wallet.events({ signal: stopped.signal }))
+      if (event.type === "unreachable") throw event.error;
+  };
+  // The pause lets the stream's first sync finish.
+  const running = link.clock.sleep(BLOCK_INTERVAL_MS).then(run);
+  const [result] = await Promise.all([running.finally(() => stopped.abort()), follow()]);
+  return result;
 }

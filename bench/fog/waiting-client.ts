@@ -1,4 +1,4 @@
-/** The wallets of `waitingFigures`. Each holds one request on a dedicated TLS connection, and checks the response. */
+/** The wallets of `waitingFigures`. Each follows blocks, by holding one request at Fog ledger on a dedicated TLS connection. */
 import { ok } from "node:assert";
 import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
@@ -8,8 +8,17 @@ import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createSecureContext } from "node:tls";
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
-import { FogLedgerWaitAPI, FogViewWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
+import { fingerprintChain } from "@mobilecoin-ts/fog";
+import { FogLedgerWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { grpcFrame } from "../../packages/node/service/src/grpc-frame.ts";
+
+/** The response that announced the block to one wallet. */
+export interface Release {
+  /** The time of its arrival, in milliseconds since the Unix epoch. */
+  readonly at: number;
+  readonly bytes: number;
+  readonly hasContents: boolean;
+}
 
 type Call = (message: Uint8Array) => Promise<Uint8Array>;
 
@@ -20,10 +29,11 @@ const GRPC_PREFIX_BYTES = 5;
 const REJECTED = "a request was rejected; check that ulimit -n is at least 20000";
 
 const [address, protocol, wallets] = process.argv.slice(2);
-const { input, output, name } = FogViewWaitAPI.method.waitForBlock;
+const { input, output, name } = FogLedgerWaitAPI.method.waitForBlock;
+const path = `/${FogLedgerWaitAPI.typeName}/${name}`;
 const secureContext = createSecureContext();
 
-function connectHttp(path: string): Call {
+function connectHttp(): Call {
   const agent = new Agent({ keepAlive: true, maxSockets: 1, secureContext });
   const options = { method: "POST", agent, headers: { "content-type": "application/x-protobuf" } };
   return async (message) => {
@@ -35,7 +45,7 @@ function connectHttp(path: string): Call {
   };
 }
 
-function connectGrpc(path: string): Call {
+function connectGrpc(): Call {
   const session = connect(`https://${address}`, { secureContext });
   const headers = { ":method": "POST", ":path": path, "content-type": "application/grpc" };
   return async (message) => {
@@ -45,25 +55,43 @@ function connectGrpc(path: string): Call {
   };
 }
 
-async function requestBlockCount(call: Call, blockCount: bigint): Promise<bigint> {
-  return fromBinary(output, await call(toBinary(input, create(input, { blockCount })))).blockCount;
+async function send(call: Call, blockCount: bigint, knownChain: Uint8Array = new Uint8Array(0)) {
+  const encoded = await call(toBinary(input, create(input, { blockCount, wantsContents: true, knownChain })));
+  return { response: fromBinary(output, encoded), bytes: encoded.length };
 }
 
-async function waitForBlock(call: Call, known: bigint): Promise<number> {
-  while ((await requestBlockCount(call, known)) <= known) await sleep(ROUND_TRIP_MS);
-  return Date.now();
+/** Returns the fingerprint of the certificate chain, which a wallet has from the first block that it follows. */
+async function readFingerprint(call: Call): Promise<Uint8Array> {
+  const { blockCount } = (await send(call, 0n)).response;
+  const { chain } = (await send(call, blockCount - 1n)).response;
+  ok(chain.length > 0, "expected the latest block's contents with a certificate chain, got no chain");
+  return fingerprintChain(chain);
+}
+
+async function waitForBlock(call: Call, known: bigint, knownChain: Uint8Array): Promise<Release> {
+  for (;;) {
+    const { response, bytes } = await send(call, known, knownChain);
+    if (response.blockCount > known) {
+      // The next request is part of the host's cost. Only the end of the benchmark fails it.
+      send(call, response.blockCount, knownChain).catch(() => {});
+      return { at: Date.now(), bytes, hasContents: response.blocks.length > 0 };
+    }
+    await sleep(ROUND_TRIP_MS);
+  }
 }
 
 void once(process, "disconnect").then(() => process.exit());
-const waits: Promise<number>[] = [];
+const connectWallet = protocol === "grpc" ? connectGrpc : connectHttp;
+const fingerprint = await readFingerprint(connectWallet());
+const waits: Promise<Release>[] = [];
 while (waits.length < Number(wallets)) {
-  const batch = Array.from({ length: BATCH_SIZE }, async (_, i) => {
-    const path = `/${(i % 2 === 0 ? FogViewWaitAPI : FogLedgerWaitAPI).typeName}/${name}`;
-    const call = protocol === "grpc" ? connectGrpc(path) : connectHttp(path);
-    waits.push(waitForBlock(call, await requestBlockCount(call, 0n)));
+  const batch = Array.from({ length: BATCH_SIZE }, async () => {
+    const call = connectWallet();
+    const { response } = await send(call, 0n, fingerprint);
+    waits.push(waitForBlock(call, response.blockCount, fingerprint));
   });
   await Promise.all(batch);
 }
 // The first message reports that every wallet is waiting.
 process.send?.([]);
-process.send?.((await Promise.all(waits)).sort((a, b) => a - b));
+process.send?.((await Promise.all(waits)).sort((a, b) => a.at - b.at));

@@ -2,15 +2,17 @@ import { fork } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
-import { readPrivateMemory, sum } from "../../testkit/runs/process-tree.ts";
+import { readPrivateMemory, readProcessCpuMs, sum } from "../../testkit/runs/process-tree.ts";
 import type { Figure } from "./figure.ts";
 import { startFundedHost, waitForFunds } from "./host-setup.ts";
+import type { Release } from "./waiting-client.ts";
 
-/** Measures what wallets that wait at its public port cost a `fog run` host, and how soon a payment through it wakes them. */
+/** Measures what wallets that wait at its public port cost a `fog run` host, and the time and cost of sending them a block. */
 export async function waitingFigures(protocol: "http" | "grpc", wallets: number): Promise<Figure[]> {
   await using resources = new AsyncDisposableStack();
   const { site, pids, network, account } = await startFundedHost(resources);
   const readHostMemory = () => pids.map((pid) => readPrivateMemory([pid]));
+  const readHostCpuMs = () => sum(pids.map((pid) => readProcessCpuMs(pid)));
   const countHeld = async () => {
     const metrics = await fetch(`http://${site.admin.host}:${site.admin.port}/metrics`);
     return Number(/^held_requests\{part="run"\} (\d+)/m.exec(await metrics.text())?.[1]);
@@ -23,7 +25,7 @@ export async function waitingFigures(protocol: "http" | "grpc", wallets: number)
     `${wallets}`,
   ]);
   const receive = () =>
-    new Promise<number[]>((resolve, reject) => {
+    new Promise<Release[]>((resolve, reject) => {
       client.once("message", resolve).once("exit", () => reject(new Error("the client exited")));
     });
   await receive();
@@ -41,15 +43,30 @@ export async function waitingFigures(protocol: "http" | "grpc", wallets: number)
     network,
     store: memoryStore(),
   });
+  await Promise.all([payer.sync(), recipient.sync()]);
+  const cpuBefore = readHostCpuMs();
   const paidAt = Date.now();
-  await (await payer.pay({ to: recipient.address, amount: 1n })).confirmed();
-  await waitForFunds(recipient);
-  const receivedAt = Date.now();
-  const times = await woken;
+  const pay = async () => {
+    await (await payer.pay({ to: recipient.address, amount: 1n })).confirmed();
+    await waitForFunds(recipient);
+    return Date.now();
+  };
+  const [receivedAt, cpuAfter] = await Promise.all([pay(), woken.then(readHostCpuMs)]);
+  const releases = await woken;
+  const lastAt = releases.at(-1)!.at;
+  const withContents = releases.filter(({ hasContents }) => hasContents);
   return [
     { name: `waiting.${protocol}.held`, value: held, unit: "requests" },
     { name: `waiting.${protocol}.memory`, value: growth / wallets / 1000, unit: "KB" },
     { name: `waiting.${protocol}.payment`, value: receivedAt - paidAt, unit: "ms" },
-    { name: `waiting.${protocol}.spread`, value: times.at(-1)! - times[0]!, unit: "ms" },
+    { name: `waiting.${protocol}.spread`, value: lastAt - releases[0]!.at, unit: "ms" },
+    { name: `waiting.${protocol}.last`, value: lastAt - paidAt, unit: "ms" },
+    { name: `waiting.${protocol}.cpu`, value: (cpuAfter - cpuBefore) / wallets, unit: "ms" },
+    { name: `waiting.${protocol}.contents`, value: withContents.length, unit: "responses" },
+    {
+      name: `waiting.${protocol}.bytes`,
+      value: sum(releases.map(({ bytes }) => bytes)) / wallets,
+      unit: "bytes",
+    },
   ];
 }

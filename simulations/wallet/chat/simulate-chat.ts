@@ -1,9 +1,10 @@
 import { VirtualClock } from "@mobilecoin-ts/service/internal/virtual-clock";
+import { useVirtualTimers } from "../../../testkit/time/virtual-timers.ts";
 import { FuzzRandom } from "../../fuzz/random.ts";
 import type { RunReport } from "../describe-run.ts";
 import { describePlan, type Plan } from "../plan.ts";
 import { produceBlocks } from "../simulate-wallet.ts";
-import { useDeterministicGlobals, useVirtualTimers } from "../world/deterministic-globals.ts";
+import { useDeterministicGlobals } from "../world/deterministic-globals.ts";
 import { World } from "../world/world.ts";
 import { countSituations } from "./count-situations.ts";
 import { type CrashScenario, playCrash } from "./crash-scenarios.ts";

@@ -2,7 +2,7 @@ import { ContentsVerifier } from "@mobilecoin-ts/fog/client";
 import { ReceivedTxOuts } from "../../../packages/protocol/fog/src/client/received-tx-outs.ts";
 import { TxOutSearch } from "../../../packages/protocol/fog/src/client/tx-out-search.ts";
 import { BlockWatcher } from "../../../packages/wallet/sdk/src/network/block-watcher.ts";
-import { replace } from "./deterministic-globals.ts";
+import { replace } from "../../../testkit/time/virtual-timers.ts";
 
 /**
  * Counts the steps of following until the result is disposed, because wallets do not report which path a sync took. The
