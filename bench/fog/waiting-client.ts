@@ -8,7 +8,6 @@ import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createSecureContext } from "node:tls";
 import { create, fromBinary, toBinary } from "@bufbuild/protobuf";
-import { fingerprintChain } from "@mobilecoin-ts/fog";
 import { FogLedgerWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { grpcFrame } from "../../packages/node/service/src/grpc-frame.ts";
 
@@ -55,25 +54,19 @@ function connectGrpc(): Call {
   };
 }
 
-async function send(call: Call, blockCount: bigint, knownChain: Uint8Array = new Uint8Array(0)) {
-  const encoded = await call(toBinary(input, create(input, { blockCount, wantsContents: true, knownChain })));
+async function send(call: Call, blockCount: bigint) {
+  const encoded = await call(
+    toBinary(input, create(input, { blockCount, wantsContents: true, hasChain: true })),
+  );
   return { response: fromBinary(output, encoded), bytes: encoded.length };
 }
 
-/** Returns the fingerprint of the certificate chain, which a wallet has from the first block that it follows. */
-async function readFingerprint(call: Call): Promise<Uint8Array> {
-  const { blockCount } = (await send(call, 0n)).response;
-  const { chain } = (await send(call, blockCount - 1n)).response;
-  ok(chain.length > 0, "expected the latest block's contents with a certificate chain, got no chain");
-  return fingerprintChain(chain);
-}
-
-async function waitForBlock(call: Call, known: bigint, knownChain: Uint8Array): Promise<Release> {
+async function waitForBlock(call: Call, known: bigint): Promise<Release> {
   for (;;) {
-    const { response, bytes } = await send(call, known, knownChain);
+    const { response, bytes } = await send(call, known);
     if (response.blockCount > known) {
       // The next request is part of the host's cost. Only the end of the benchmark fails it.
-      send(call, response.blockCount, knownChain).catch(() => {});
+      send(call, response.blockCount).catch(() => {});
       return { at: Date.now(), bytes, hasContents: response.blocks.length > 0 };
     }
     await sleep(ROUND_TRIP_MS);
@@ -82,13 +75,12 @@ async function waitForBlock(call: Call, known: bigint, knownChain: Uint8Array): 
 
 void once(process, "disconnect").then(() => process.exit());
 const connectWallet = protocol === "grpc" ? connectGrpc : connectHttp;
-const fingerprint = await readFingerprint(connectWallet());
 const waits: Promise<Release>[] = [];
 while (waits.length < Number(wallets)) {
   const batch = Array.from({ length: BATCH_SIZE }, async () => {
     const call = connectWallet();
-    const { response } = await send(call, 0n, fingerprint);
-    waits.push(waitForBlock(call, response.blockCount, fingerprint));
+    const { response } = await send(call, 0n);
+    waits.push(waitForBlock(call, response.blockCount));
   });
   await Promise.all(batch);
 }

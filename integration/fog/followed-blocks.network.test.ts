@@ -158,10 +158,14 @@ test("wallets follow a host's small blocks, also after a new report key, and que
   await runCommand(["fog", "renew", "--dir", host.files.directory]);
   let total = 5n;
   for (let isRenewed = false; !isRenewed; total++) {
-    expect(await addBlock(createPayment(1n))).toEqual([LEDGER_WAIT]);
+    await addBlock(createPayment(1n));
     const { chain } = await readContents(paid.wallet.blockCount - 1n);
     isRenewed = bytesToHex(chain[0]!) !== bytesToHex(before.chain[0]!);
   }
+  // The wallets query for the first block under the new key, and receive its chain with the second.
+  for (const _ of [1, 2]) await addBlock(createPayment(1n));
+  expect(await addBlock(createPayment(1n))).toEqual([LEDGER_WAIT]);
+  total += 3n;
   expect(paid.wallet.snapshot.balance().total).toBe(total);
 
   const others = Array.from({ length: 70 }, () => outputToNobody(1n, VERSION));

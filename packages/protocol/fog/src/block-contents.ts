@@ -2,7 +2,7 @@
  * Held responses travel outside the enclaves, so a proxy could alter them. A block's contents therefore carry a signature by
  * the report key. It covers the chain id and the block's index, and its context differs from that of reports.
  */
-import { blake2b256, concat, d, digest32, ed25519Sign, ed25519VerifyStrict } from "@mobilecoin-ts/crypto";
+import { concat, d, digest32, ed25519Sign, ed25519VerifyStrict } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 
 /** The public contents of a block, which are equal for all wallets. */
@@ -29,7 +29,6 @@ export interface BlockPosition {
 export const MAX_CONTENTS = { blocks: 8, bytes: 16 * 1024 };
 
 const SIGNATURE_LENGTH = 64;
-const FINGERPRINT_LENGTH = 8;
 
 const contentsCodec: Codec<BlockContents> = message("BlockContents", {
   cumulativeTxOutCount: f.uint64(1),
@@ -80,9 +79,4 @@ export function openBlockContents(
 export function fitsResponse(blocks: readonly Uint8Array[]): boolean {
   const bytes = blocks.reduce((sum, { length }) => sum + length, 0);
   return blocks.length <= MAX_CONTENTS.blocks && bytes <= MAX_CONTENTS.bytes;
-}
-
-/** Returns the 8 bytes with which a wallet names the certificate chain that it has, so that the server need not repeat it. */
-export function fingerprintChain(chain: readonly Uint8Array[]): Uint8Array {
-  return blake2b256("mobilecoin-ts Fog report chain", ...chain).slice(0, FINGERPRINT_LENGTH);
 }

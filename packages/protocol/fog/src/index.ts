@@ -1,6 +1,5 @@
 export {
   type BlockContents,
-  fingerprintChain,
   fitsResponse,
   MAX_CONTENTS,
   signBlockContents,

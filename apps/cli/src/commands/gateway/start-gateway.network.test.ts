@@ -5,7 +5,7 @@ import https from "node:https";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fingerprintChain, MAX_CONTENTS } from "@mobilecoin-ts/fog";
+import { MAX_CONTENTS } from "@mobilecoin-ts/fog";
 import { connectNetwork, localNetwork, type Network, parseNetwork, testnet } from "@mobilecoin-ts/sdk";
 import { createLogger, MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { selfSigned } from "@mobilecoin-ts/service/testing";
@@ -426,8 +426,8 @@ test("a held request takes no call slot, and its failure affects neither cookies
 test("a held request for contents, and the largest response to it, are relayed unchanged", async () => {
   const contents = Buffer.alloc(2 * MAX_CONTENTS.bytes, 7);
   const { post, address } = await start((_, response) => response.writeHead(200).end(contents));
-  // The largest count, `wants_contents` and `known_chain`.
-  const body = Uint8Array.of(8, ...new Uint8Array(9).fill(255), 1, 16, 1, 26, 8, ...fingerprintChain([]));
+  // The largest count, `wants_contents` and `has_chain`.
+  const body = Uint8Array.of(8, ...new Uint8Array(9).fill(255), 1, 16, 1, 24, 1);
   const path = `insecure-fog-ledger/${address}/block_wait.FogLedgerWaitAPI.WaitForBlock`;
   const response = await post(path, {}, { body });
   expect(Buffer.from(await response.bytes())).toEqual(contents);

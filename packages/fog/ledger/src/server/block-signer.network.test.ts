@@ -55,8 +55,8 @@ async function grow(count: number, outputsPerBlock?: number): Promise<bigint> {
   return start;
 }
 
-const wait = (blockCount: bigint, knownChain: Uint8Array = new Uint8Array(0)) =>
-  client.waitForBlock({ blockCount, wantsContents: true, knownChain });
+const wait = (blockCount: bigint, hasChain = false) =>
+  client.waitForBlock({ blockCount, wantsContents: true, hasChain });
 
 function createVerifier({ chain } = firstSigner): ContentsVerifier {
   const { authoritySpki } = verifyReportChain(chain, new Date());
@@ -82,7 +82,7 @@ test("all wallets receive the same signed blocks, which are read once, and the c
     }),
   );
 
-  const later = await wait(start + 1n, verifier.knownChain);
+  const later = await wait(start + 1n, verifier.hasChain);
   expect(later).toMatchObject({ hasContents: true, blocks: responses[0]!.blocks.slice(1), chain: [] });
   expect(reads.mock.calls).toEqual([[[start]], [[start + 1n]]]);
 });
@@ -126,11 +126,10 @@ test("blocks that exceed the size limit alone or together have no contents, and 
 
 test("after a renewal, earlier blocks verify under the new chain, and an expired chain has no contents", async () => {
   const start = await grow(1);
-  const old = createVerifier();
-  old.verify(start, await wait(start));
+  await wait(start);
   await grow(1);
   signer = await createDevelopmentReportSigner(new Date());
-  expect(createVerifier(signer).verify(start, await wait(start, old.knownChain))).toHaveLength(2);
+  expect(createVerifier(signer).verify(start, await wait(start))).toHaveLength(2);
 
   signer = await createDevelopmentReportSigner(new Date(Date.UTC(1980, 0)));
   expect(await wait(start)).toMatchObject(WITHOUT_CONTENTS);

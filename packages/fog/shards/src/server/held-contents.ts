@@ -2,8 +2,7 @@
  * The contents in a held response depend only on the request's count, the announced count and the chain that the request
  * names. A source therefore prepares them once, and all waiting wallets share the same bytes.
  */
-import { equalBytes } from "@mobilecoin-ts/crypto";
-import { fingerprintChain, fitsResponse, MAX_CONTENTS } from "@mobilecoin-ts/fog";
+import { fitsResponse, MAX_CONTENTS } from "@mobilecoin-ts/fog";
 import { wallClock } from "@mobilecoin-ts/runtime";
 import { findExpiry } from "@mobilecoin-ts/service";
 
@@ -11,7 +10,6 @@ import { findExpiry } from "@mobilecoin-ts/service";
 export interface SigningChain {
   /** The certificates in DER, leaf first. */
   readonly certificates: readonly Uint8Array[];
-  readonly fingerprint: Uint8Array;
   /** The earliest expiry, in Unix milliseconds. */
   readonly expiresAt: number;
 }
@@ -29,22 +27,22 @@ export interface ContentsSource {
   find(start: bigint, end: bigint): Promise<SignedBlocks | undefined>;
 }
 
-/** Returns the certificates with their fingerprint and expiry. */
+/** Returns the certificates with their expiry. */
 export function describeChain(certificates: readonly Uint8Array[]): SigningChain {
-  return { certificates, fingerprint: fingerprintChain(certificates), expiresAt: findExpiry(certificates) };
+  return { certificates, expiresAt: findExpiry(certificates) };
 }
 
 /** Returns the `blocks` and `chain` of a response that announces `end` blocks, or undefined if it has no contents. */
 export async function selectContents(
   source: ContentsSource,
-  { blockCount: start, knownChain }: { readonly blockCount: bigint; readonly knownChain: Uint8Array },
+  { blockCount: start, hasChain }: { readonly blockCount: bigint; readonly hasChain: boolean },
   end: bigint,
 ): Promise<{ blocks: Uint8Array[]; chain: Uint8Array[] } | undefined> {
   if (end <= start || end - start > MAX_CONTENTS.blocks) return undefined;
   const signed = await source.find(start, end);
   if (signed === undefined || !fitsResponse(signed.blocks)) return undefined;
 
-  const { certificates, fingerprint, expiresAt } = signed.chain;
+  const { certificates, expiresAt } = signed.chain;
   if (wallClock.now() > expiresAt) return undefined;
-  return { blocks: [...signed.blocks], chain: equalBytes(knownChain, fingerprint) ? [] : [...certificates] };
+  return { blocks: [...signed.blocks], chain: hasChain ? [] : [...certificates] };
 }

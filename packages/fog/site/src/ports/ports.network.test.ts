@@ -279,15 +279,11 @@ test("the public port relays the part's contents for any count, with one request
     credentials: tokenCredentials({ username: "ann", secret }),
   });
   const client = createClient(FogLedgerWaitAPI, transport);
-  const wait = async (
-    blockCount: bigint,
-    knownChain: Uint8Array = new Uint8Array(0),
-    wantsContents = true,
-  ) => {
+  const wait = async (blockCount: bigint, hasChain = false, wantsContents = true) => {
     const { hasContents, blocks, chain } = await client.waitForBlock({
       blockCount,
       wantsContents,
-      knownChain,
+      hasChain,
     });
     return [hasContents, blocks.map(String), chain.map(String)];
   };
@@ -296,14 +292,13 @@ test("the public port relays the part's contents for any count, with one request
   const first = [true, ["1,18"], ["1"]];
   expect(await Promise.all([wait(18n), wait(18n)])).toEqual([first, first]);
   expect(await wait(18n, undefined, false)).toEqual([false, [], []]);
-  const { fingerprint } = describeChain([Uint8Array.of(1)]);
-  expect(await wait(18n, fingerprint)).toEqual([true, ["1,18"], []]);
+  expect(await wait(18n, true)).toEqual([true, ["1,18"], []]);
 
   // The shared request brings the next block. The part has renewed its key in between.
   key = 2;
   part.status = { servedBlocks: 20n };
-  expect(await wait(19n, fingerprint)).toEqual([true, ["2,19"], ["2"]]);
-  expect(await wait(18n, fingerprint)).toEqual([true, ["2,18", "2,19"], ["2"]]);
+  expect(await wait(19n)).toEqual([true, ["2,19"], ["2"]]);
+  expect(await wait(18n)).toEqual([true, ["2,18", "2,19"], ["2"]]);
 
   // A large block arrives together with a small one.
   part.status = { servedBlocks: 22n };

@@ -4,7 +4,7 @@ import { der, extension } from "@mobilecoin-ts/attestation/internal";
 import { bytesToHex, concat, ed25519PublicKey, ed25519VerifyStrict, hexToBytes } from "@mobilecoin-ts/crypto";
 import { blockVersion, createTxOut, ENCRYPTED_FOG_HINT_LENGTH, txOutCodec } from "@mobilecoin-ts/transaction";
 import { expect, test } from "vitest";
-import { type BlockContents, fingerprintChain, MAX_CONTENTS, signBlockContents } from "../block-contents.ts";
+import { type BlockContents, MAX_CONTENTS, signBlockContents } from "../block-contents.ts";
 import { isReportListSigned, reportListDigest, signReportList } from "../report-list.ts";
 import { MemoryReports } from "../testing/index.ts";
 import { ContentsVerifier, type HeldResponse } from "./contents-verifier.ts";
@@ -46,7 +46,7 @@ const createVerifier = (time?: () => Date) =>
 
 test("returns signed blocks, and needs the chain only once", () => {
   const verifier = createVerifier();
-  expect(verifier.knownChain).toHaveLength(0);
+  expect(verifier.hasChain).toBe(false);
   const { keyImages } = contents;
   const block = {
     index: 5n,
@@ -57,7 +57,7 @@ test("returns signed blocks, and needs the chain only once", () => {
     spendTimestamp: 6n,
   };
   expect(verifier.verify(5n, respond([sign(5n)]))).toEqual([block]);
-  expect(verifier.knownChain).toEqual(fingerprintChain(chain));
+  expect(verifier.hasChain).toBe(true);
   expect(verifier.verify(5n, respond(signRange(MAX_CONTENTS.blocks), { chain: [] }))).toHaveLength(
     MAX_CONTENTS.blocks,
   );
@@ -131,6 +131,15 @@ test("signs the digest that an independent implementation computed", () => {
   const digest = hexToBytes("14ca3ed046f4849bde4ca78d401e778dd286ec3ea4f1ceb53b7f1638dae780e7");
   expect(bytesToHex(signed.subarray(64))).toBe(`080a1a20${"01".repeat(32)}20072807`);
   expect(ed25519VerifyStrict(ed25519PublicKey(privateKey), digest, signed.subarray(0, 64))).toBe(true);
+});
+
+test("needs the chain again after an invalid signature, but not after a block without contents", () => {
+  const verifier = createVerifier();
+  verifier.verify(5n, respond([sign(5n)]));
+  verifier.verify(5n, respond([], { blockCount: 6n, chain: [] }));
+  expect(verifier.hasChain).toBe(true);
+  verifier.verify(5n, respond([sign(5n, {}, "test", otherFog.signer.privateKey)], { chain: [] }));
+  expect(verifier.hasChain).toBe(false);
 });
 
 test("rejects blocks once the chain has expired", () => {

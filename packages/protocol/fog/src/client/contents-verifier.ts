@@ -2,7 +2,7 @@ import { parseCertificate } from "@mobilecoin-ts/attestation";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { txOutCodec } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
-import { fingerprintChain, fitsResponse, openBlockContents } from "../block-contents.ts";
+import { fitsResponse, openBlockContents } from "../block-contents.ts";
 import { FogError } from "../error.ts";
 import { findChainExpiry, verifyReportChain } from "../report-chain.ts";
 import type { BlockOutputs } from "./ledger-client.ts";
@@ -31,12 +31,10 @@ export interface ContentsVerifierOptions {
 }
 
 interface VerifiedChain {
-  readonly fingerprint: Uint8Array;
   readonly leafPublicKey: Uint8Array;
   readonly expiresAt: number;
 }
 
-const NO_BYTES = new Uint8Array(0);
 const EXTENDED_KEY_USAGE = "2.5.29.37";
 
 /** Verifies the blocks in held responses. Its results do not depend on the account's keys or outputs. */
@@ -50,15 +48,23 @@ export class ContentsVerifier {
     this.#time = options.time ?? (() => new Date());
   }
 
-  /** The fingerprint of the verified certificate chain, or no bytes if there is none. */
-  get knownChain(): Uint8Array {
-    return this.#chain?.fingerprint ?? NO_BYTES;
+  /** Whether the latest contents were valid, so that the next response can omit the certificate chain. */
+  get hasChain(): boolean {
+    return this.#chain !== undefined;
   }
 
   /** Returns all blocks from `start` up to the response's count, or undefined if any of them is missing or invalid. */
-  verify(start: bigint, { blockCount, blocks, chain }: HeldResponse): FollowedBlock[] | undefined {
-    if (blocks.length === 0 || start + BigInt(blocks.length) !== blockCount) return undefined;
-    if (!fitsResponse(blocks)) return undefined;
+  verify(start: bigint, response: HeldResponse): FollowedBlock[] | undefined {
+    const { blockCount, blocks } = response;
+    if (start + BigInt(blocks.length) !== blockCount || blocks.length === 0 || !fitsResponse(blocks))
+      return undefined;
+    const opened = this.#openAll(start, response);
+    // The server may have renewed its key or its certificates.
+    if (opened === undefined) this.#chain = undefined;
+    return opened;
+  }
+
+  #openAll(start: bigint, { blocks, chain }: HeldResponse): FollowedBlock[] | undefined {
     try {
       const time = this.#time();
       if (chain.length > 0) this.#chain = this.#verifyChain(chain, time);
@@ -79,7 +85,7 @@ export class ContentsVerifier {
     // A key that the root has certified for another purpose, such as a proxy's TLS key, must not sign blocks.
     const leaf = parseCertificate(chain[0]!);
     if (leaf.isAuthority || leaf.extensions.has(EXTENDED_KEY_USAGE)) return undefined;
-    return { fingerprint: fingerprintChain(chain), leafPublicKey, expiresAt: findChainExpiry(chain) };
+    return { leafPublicKey, expiresAt: findChainExpiry(chain) };
   }
 
   #open(index: bigint, signed: Uint8Array, leafPublicKey: Uint8Array): FollowedBlock | undefined {

@@ -1,11 +1,11 @@
 import { fromBinary } from "@bufbuild/protobuf";
 import { createRouterTransport } from "@connectrpc/connect";
-import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { MerkleTree } from "@mobilecoin-ts/ledger";
 import { membershipProofCodec, type TxOut, txOutCodec, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
 import { TxOutSchema } from "@mobilecoin-ts/wire/gen/external_pb";
 import { FogBlockAPI, FogUntrustedTxOutApi, TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
-import { fingerprintChain, fitsResponse, signBlockContents } from "../block-contents.ts";
+import { fitsResponse, signBlockContents } from "../block-contents.ts";
 import type { HeldResponse } from "../client/contents-verifier.ts";
 import { LedgerClient, type LedgerClientOptions } from "../client/ledger-client.ts";
 import type { ReportSigner } from "../development-report-signer.ts";
@@ -80,7 +80,7 @@ export class MemoryLedgerService {
 
   /** Returns the response of a server with the report key to a held request, as of now. */
   announce(
-    request: { readonly blockCount: bigint; readonly knownChain?: Uint8Array },
+    request: { readonly blockCount: bigint; readonly hasChain?: boolean },
     chainId: string,
     { chain, privateKey }: ReportSigner,
   ): HeldResponse {
@@ -98,13 +98,11 @@ export class MemoryLedgerService {
         return signBlockContents({ chainId, index: start + BigInt(i) }, contents, privateKey);
       });
     const blocks = fitsResponse(signed) ? signed : [];
-    const isChainKnown =
-      request.knownChain !== undefined && equalBytes(request.knownChain, fingerprintChain(chain));
     return {
       blockCount: BigInt(this.#blocks.length),
       hasContents: true,
       blocks,
-      chain: blocks.length === 0 || isChainKnown ? [] : chain,
+      chain: blocks.length === 0 || request.hasChain ? [] : chain,
     };
   }
 

@@ -79,7 +79,7 @@ async function follow(
   const account = createAccount();
   const contents: Contents = {};
   const fog = { view: 0n, ledger: 0n, requests: 0, held: 0, respond, contents };
-  /** The service, block count and fingerprint length of each held request. */
+  /** The service and the fields of each held request. */
   const holds: string[] = [];
   const addBlock = (isPaid = true) => {
     memory.fund((isPaid ? account : createAccount()).defaultSubaddress, [1n]);
@@ -90,7 +90,7 @@ async function follow(
   const serve = (service: "view" | "ledger") => ({
     async waitForBlock(request: WaitForBlockRequest, { signal }: HandlerContext) {
       const { blockCount } = request;
-      holds.push(`${service} ${blockCount} ${request.knownChain.length}`);
+      holds.push(`${service} ${blockCount} ${request.hasChain}`);
       fog.requests++;
       if (fog.respond) return { blockCount: await fog.respond(blockCount) };
       fog.held++;
@@ -514,7 +514,7 @@ describe("if Fog ledger sends contents", () => {
     });
     addBlock();
     await advance(1);
-    expect(latest).toBe("ledger 2 8");
+    expect(latest).toBe("ledger 2 true");
   });
 
   test("a paid and an unpaid wallet send equal requests", async () => {
