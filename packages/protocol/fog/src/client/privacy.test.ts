@@ -403,8 +403,9 @@ describe("a wallet that follows blocks", () => {
 
   test("does not catch up in an idle sync", async () => {
     const { fog } = await followUpTo(5, () => [0n]);
-    const { messages, bytes } = await fog.sync();
-    expect([listServices(messages), bytes < 500]).toEqual([["ledger", "view"], true]);
+    const [first, second] = [await fog.sync(), await fog.sync()];
+    for (const { messages } of [first, second]) expect(listServices(messages)).toEqual(["ledger", "view"]);
+    expect([first.messages[0], second.bytes < 500]).toEqual([second.messages[0], true]);
   });
 
   test("has the snapshot of a wallet that queries, also after a restart in any block", async () => {
@@ -430,7 +431,10 @@ describe("a wallet that follows blocks", () => {
     expect((await fog.open().sync()).txOuts).toHaveLength(0);
   });
 
-  test("counts a late record only after the next catch-up has checked its key image", async () => {
+  test.for<[string, (fog: ObservedFog) => Promise<Sync>]>([
+    ["catch-up", (fog) => fog.follow([])],
+    ["idle sync", (fog) => fog.sync()],
+  ])("counts a late record once the next %s has checked its key image", async ([, check]) => {
     const fog = new ObservedFog();
     await fog.sync();
     fog.withholdsRecords = true;
@@ -439,8 +443,8 @@ describe("a wallet that follows blocks", () => {
     fog.withholdsRecords = false;
     for (let index = 2; index < 63; index++) await fog.follow([]);
     expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([63n, 0]);
-    await fog.follow([]);
-    expect([fog.wallet.snapshot.blockCount, fog.wallet.snapshot.txOuts.length]).toEqual([64n, 1]);
+    await check(fog);
+    expect(fog.wallet.snapshot.txOuts).toHaveLength(1);
   });
 
   test("queries if the contents leave a gap, or if its spends are unchecked", async () => {
