@@ -57,9 +57,10 @@ export class TrackingPace {
   get #intervalMs(): number {
     const { sync, clock, blocks } = this.#options;
     const { pollInterval, outputs } = sync.source;
-    // The scheduler follows blocks that have contents. A query would show Fog which of them had the payment.
     const isAnnounced = blocks !== undefined && blocks.announced > outputs.blockCount;
     if (isAnnounced && blocks.findContents(outputs.blockCount) === undefined) return pollInterval;
+    // The scheduler follows blocks that have contents. Polls would stop at the one with the payment, and show it to Fog.
+    if (blocks?.isFollowing) return Number.POSITIVE_INFINITY;
     const longestMs = MAX_SLOWDOWN * pollInterval;
     if (blocks?.isHolding) return longestMs;
     const overdueMs = clock.now() - this.#startedAt - EAGER_MS;

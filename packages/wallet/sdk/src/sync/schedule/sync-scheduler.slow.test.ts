@@ -577,12 +577,15 @@ describe("if Fog ledger sends contents", () => {
     expect((await wallet.sync()).balance().total).toBe(3n);
   });
 
-  test("a sender confirms its payment without a request", async () => {
+  test("a sender waits for its payment and confirms it without a query", async () => {
     const { memory, server, fog, payInVain, listFogCalls } = await followContents();
     const [payment] = await payInVain(1);
     server.calls.length = 0;
     const confirmed = vi.fn();
     void payment!.confirmed().then(confirmed);
+    await advance(12);
+    expect(new Set(listFogCalls())).toEqual(new Set(["ClientTxPropose"]));
+    server.calls.length = 0;
     memory.fate = "appended";
     await memory.propose(memory.proposed[0]!);
     fog.view++;
