@@ -95,4 +95,13 @@ systemctl start aesmd
 
 install -D -m 644 -t /etc/systemd/system/mobilecoin-fog.service.d "$(dirname "$0")/../systemd/sgx.conf"
 systemctl daemon-reload
+
+# aesmd reports its start before it creates its socket, which is-sgx-available needs.
+socket=/var/run/aesmd/aesm.socket
+waited=0
+until [ -e $socket ]; do
+  [ $waited -lt 60 ] || fail "aesmd has not created $socket after 60 seconds: see journalctl --unit aesmd"
+  sleep 1
+  waited=$((waited + 1))
+done
 is-sgx-available

@@ -26,6 +26,9 @@ all:
     fog_alert_webhook:
     # true if wallets need a token from your backend, or false if anyone may use this Fog.
     fog_require_tokens:
+    # Two existing directories on this computer, on different drives, such as [/media/operator/fog-a, /media/operator/fog-b].
+    # The playbook moves the root key and the enclave signing key there. It needs them only while a machine has one of those keys.
+    fog_key_destinations:
 
     # A private network needs the URLs of its block archives, unless its description lists them.
     # fog_archives: [https://archive.example.com/]

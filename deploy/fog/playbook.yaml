@@ -16,6 +16,10 @@
       ansible.builtin.import_tasks: playbook/check-preconditions.yaml
     - name: Choose the procedure
       ansible.builtin.import_tasks: playbook/choose-procedure.yaml
+    - name: Check the destinations for the keys
+      ansible.builtin.import_tasks: playbook/check-key-destinations.yaml
+    - name: Check the block archives
+      ansible.builtin.import_tasks: playbook/check-archives.yaml
 
 - name: Set up one machine at a time
   hosts: first:second
@@ -92,3 +96,9 @@
       retries: 6
       delay: 10
       when: not ansible_check_mode
+    - name: Check that Certbot will renew the TLS certificate
+      ansible.builtin.fail:
+        msg: >-
+          Fog is running with its earlier TLS certificate, but nothing will renew it. Run the playbook again before it expires.
+          {{ fog_certificate_request.stderr }}
+      when: fog_certificate_request.rc | default(0) != 0

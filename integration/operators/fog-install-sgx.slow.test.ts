@@ -9,7 +9,9 @@ function formatConfiguration(url: string): string {
   return `{\n  // "pccs_url": "https://example.invalid/"\n  "pccs_url": "${url}"\n  ,"use_secure_cert": true\n}\n`;
 }
 
-function createMachine(): ScriptedMachine {
+const CREATE_SOCKET = 'mkdir -p "$ROOT/var/run/aesmd" && touch "$ROOT/var/run/aesmd/aesm.socket"';
+
+function createMachine(standIns: Record<string, string> = {}): ScriptedMachine {
   const machine = new ScriptedMachine({
     curl: `case $7 in
       */distro/Debian12/sgx_debian_local_repo.tgz) tar -czf "$6" -C "$ROOT/intel" sgx_debian_local_repo ;;
@@ -20,8 +22,9 @@ function createMachine(): ScriptedMachine {
     "dpkg-query": '[ -e "$ROOT/installed" ] && printf "hold ok installed"',
     "apt-mark": ":",
     dpkg: ":",
-    systemctl: ":",
-    "is-sgx-available": ":",
+    systemctl: CREATE_SOCKET,
+    "is-sgx-available": '[ -e "$ROOT/var/run/aesmd/aesm.socket" ]',
+    ...standIns,
   });
   machine.write("intel/sgx_debian_local_repo/keys/intel-sgx.key", "Intel's key");
   machine.write(CONFIGURATION, formatConfiguration("https://localhost:8081/sgx/certification/v4/"));
@@ -75,6 +78,18 @@ describe.runIf(process.platform === "linux")("install-sgx.sh", () => {
       expect(machine.run([SCRIPT, url])).toMatchObject({ status: 1, calls: [] });
     },
   );
+
+  test("waits for the socket of aesmd before it checks SGX", () => {
+    using machine = createMachine({ systemctl: ":", sleep: CREATE_SOCKET });
+    expect(machine.run([SCRIPT, URL]).status).toBe(0);
+  });
+
+  test("fails if aesmd never creates its socket", () => {
+    using machine = createMachine({ systemctl: ":", sleep: ":" });
+    const { status, stderr } = machine.run([SCRIPT, URL]);
+    expect(status).toBe(1);
+    expect(stderr).toContain("journalctl --unit aesmd");
+  });
 
   test("completes after it was killed anywhere", () => {
     using reference = createMachine();

@@ -59,6 +59,8 @@ export function collectDocumentation(
   const manual = listFiles(
     root,
     files.filter((entry) => entry !== BUILT_FOLDER && entry !== COMMANDS_FOLDER),
+    // Ansible leaves these next to the playbook's plugins.
+    ["**/__pycache__"],
   );
 
   const sources =

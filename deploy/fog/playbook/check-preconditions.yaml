@@ -1,3 +1,14 @@
+# hostvars has the inventory, host_vars, group_vars and -e, but not vars.yaml. It also has results, so this task must be the first.
+- name: Check that every setting is known
+  vars:
+    unknown: "{{ hostvars[inventory_hostname] | select('match', '(?i)fog[_-]') | reject('in', fog_known_settings) | sort }}"
+  ansible.builtin.assert:
+    that: unknown | length == 0
+    fail_msg: >-
+      Unknown setting: {{ unknown | join(", ") }}. Correct or remove it in the inventory, host_vars, group_vars or -e.
+      See deploy/fog/inventory.example.yaml. Nothing was changed.
+    quiet: true
+
 - name: Check that the inventory is complete
   ansible.builtin.assert:
     that: item.holds
@@ -33,8 +44,10 @@
       holds: "{{ not fog_uses_sgx or fog_pccs_url | default('') | string is match('https?://') }}"
       problem: Set fog_pccs_url to the URL of your provider's PCCS.
     - setting: fog_archives
-      holds: "{{ fog_archives | default(['']) | type_debug in ['list', 'AnsibleSequence'] and fog_archives | default(['']) | length > 0 }}"
-      problem: If you set fog_archives, it must be a list of URLs.
+      holds: >-
+        {{ fog_archives is not defined or (fog_archives | type_debug in ["list", "AnsibleSequence"] and fog_archives | length > 0
+           and fog_archives | map("string") | reject("match", "((https?|s3|file)://|/)[^ ]+$") | list == []) }}
+      problem: If you set fog_archives, it must be a list of https, http, s3 or file URLs.
     - setting: fog_development_root
       holds: "{{ fog_uses_sgx or (not fog_has_preset | default(false) and fog_development_root is abs and fog_development_root is directory) }}"
       problem: Only a private network can simulate enclaves, with the absolute path of its development authority's directory.
@@ -54,10 +67,11 @@
   changed_when: false
   check_mode: false
 
+# The script module would use a terminal, which mixes the login shell's messages and all warnings into the output.
 - name: Inspect the machine
-  ansible.builtin.script:
-    cmd: playbook/inspect-machine.sh {{ fog_private_address }} {{ fog_backup_storage | quote }} {{ fog_domain }}
-    executable: sh
+  ansible.builtin.shell:
+    cmd: sh -c "$(cat)" inspect-machine.sh {{ fog_private_address }} {{ fog_backup_storage | quote }} {{ fog_domain }}
+    stdin: "{{ lookup('ansible.builtin.file', 'inspect-machine.sh') }}"
   register: fog_inspection
   changed_when: false
   check_mode: false

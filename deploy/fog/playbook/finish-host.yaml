@@ -7,6 +7,14 @@
 - name: Wait until this host serves wallets again
   ansible.builtin.import_tasks: wait-for-fog.yaml
 
+# A failure is reported at the end of the run, so that both hosts still get their backups and alerts.
+- name: Replace a restored certificate with one that Certbot renews
+  ansible.builtin.command: "{{ fog_request_certificate }}"
+  register: fog_certificate_request
+  changed_when: fog_certificate_request.rc == 0 and fog_certificate_request.stdout != "unchanged"
+  failed_when: false
+  when: fog_tls_certificate is not defined
+
 - name: Back up the host
   ansible.builtin.command:
     cmd: "{{ fog_if_changed }} host-backup {{ script | quote }} {{ fog_host_backup }} {{ fog_service_inputs }} {{ inputs }}"

@@ -1,11 +1,9 @@
-- name: Wait until each host is ready or needs the rescan (mobilecoin fog status shows the progress)
-  ansible.builtin.command: "{{ fog_command }} status"
-  register: fog_status
-  changed_when: false
-  failed_when: fog_status.rc not in [0, 3]
-  until: fog_status.rc not in [0, 3] or fog_status.stdout is search("Failover would work +yes|mobilecoin fog restore")
-  retries: 8640
-  delay: 10
+# The second wait starts once both hosts have finished the first, so neither waits idly for the other's first sync.
+- name: Wait until each host has started or needs the rescan
+  fog_wait: { goals: [started, failover, rescan] }
+
+- name: Wait until failover would work or Fog needs the rescan
+  fog_wait: { goals: [failover, rescan] }
 
 # Without a terminal or --yes, the command declares no key lost and no block missed.
 - name: Rescan the blocks that the database has lost

@@ -42,18 +42,20 @@
 - name: Create the directory for the TLS certificate
   ansible.builtin.file: { path: /etc/mobilecoin/tls, state: directory, mode: "0755" }
 
-- name: Obtain a certificate from Let's Encrypt, which Certbot then renews
-  ansible.builtin.command:
-    cmd: "{{ fog_if_changed }} certbot {{ script | quote }}"
-  vars:
-    install: install -o mobilecoin -m 600 -t /etc/mobilecoin/tls /etc/letsencrypt/live/{{ fog_domain }}/*.pem
-    script: |
-      certbot certonly --non-interactive --agree-tos --register-unsafely-without-email --keep-until-expiring --standalone \
-        -d "$DOMAIN" --http-01-address "$ADDRESS" --http-01-port 8402 --deploy-hook '{{ install }}'
-      {{ install }}
-  register: fog_step
-  changed_when: fog_step.stdout != "unchanged"
+# Let's Encrypt can be down or at its rate limit. With a valid restored certificate, finish-host.yaml makes the request once Fog runs.
+- name: Obtain a certificate from Let's Encrypt, unless the machine has a valid one
   when: fog_tls_certificate is not defined
+  block:
+    - name: Look for a valid certificate
+      ansible.builtin.command: "{{ fog_verify_certificate }}"
+      register: fog_verification
+      changed_when: false
+      failed_when: false
+    - name: Request a certificate
+      ansible.builtin.command: "{{ fog_request_certificate }}"
+      register: fog_step
+      changed_when: fog_step.stdout != "unchanged"
+      when: fog_verification.rc != 0
 
 - name: Copy the supplied certificate
   ansible.builtin.copy:
@@ -67,6 +69,5 @@
   when: fog_tls_certificate is defined
 
 - name: Check that the certificate is valid for the domain
-  ansible.builtin.command: >-
-    openssl verify -verify_hostname {{ fog_domain }} -untrusted /etc/mobilecoin/tls/fullchain.pem /etc/mobilecoin/tls/fullchain.pem
+  ansible.builtin.command: "{{ fog_verify_certificate }}"
   changed_when: false

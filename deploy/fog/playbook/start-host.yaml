@@ -36,16 +36,11 @@
       --network {{ fog_network if fog_has_preset else fog_host_directory ~ "/network.json" }}
   changed_when: false
 
-- name: Check whether the host is running
-  ansible.builtin.command: systemctl is-active mobilecoin-fog # noqa: command-instead-of-module
-  register: fog_activity
-  changed_when: false
-  failed_when: false
+- name: Move the root key and the signing key to the operator's computer
+  ansible.builtin.import_tasks: move-keys.yaml
 
-# A running host restarts later, once the other one can take over.
-- name: Start a stopped host with its current files
-  ansible.builtin.import_tasks: restart-host.yaml
-  when: fog_activity.rc != 0
+- name: Apply the changes of a host that does not work
+  ansible.builtin.import_tasks: restart-broken-host.yaml
 
 - name: Enable the host
   ansible.builtin.systemd: { name: mobilecoin-fog, state: started, enabled: true }

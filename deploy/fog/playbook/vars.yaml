@@ -1,6 +1,27 @@
 # Constants and derived values. The operator's settings are in the inventory.
 ansible_pipelining: true
 
+# Everything that an operator may set, in the inventory or with -e. The playbook rejects any other name that starts with fog_.
+fog_known_settings:
+  - fog_alert_webhook
+  - fog_archives
+  - fog_backup_storage
+  - fog_create
+  - fog_development_root
+  - fog_domain
+  - fog_install_node
+  - fog_key_destinations
+  - fog_network
+  - fog_old_machines_are_off
+  - fog_package
+  - fog_pccs_url
+  - fog_private_address
+  - fog_rebuild
+  - fog_require_tokens
+  - fog_tls_ca
+  - fog_tls_certificate
+  - fog_tls_key
+
 fog_host_directory: /var/lib/mobilecoin-fog
 fog_host_backup: /mnt/fog-backup/host-{{ fog_private_address }}.tar
 # Its existence shows that the playbook installed the machine.
@@ -8,6 +29,8 @@ fog_state_directory: /etc/mobilecoin/playbook
 fog_package_copy: "{{ fog_state_directory }}/package.tgz"
 fog_settings_file: "{{ fog_state_directory }}/fog.env"
 fog_ca_file: /usr/local/share/ca-certificates/fog.crt
+fog_root_key: "{{ fog_host_directory }}/certificates/root.key"
+fog_signing_key: /root/.config/gramine/enclave-key.pem
 
 fog_uses_sgx: "{{ fog_development_root is not defined }}"
 fog_has_preset: "{{ fog_network in ['mainnet', 'testnet'] }}"
@@ -21,10 +44,18 @@ fog_enclave_memory_bytes: 51539607552
 fog_memory_bytes: 3500000000
 
 fog_environment: >-
-  {{ {"MC_FOG_DIR": fog_host_directory, "DEBIAN_FRONTEND": "noninteractive"}
+  {{ {"MC_FOG_DIR": fog_host_directory, "DEBIAN_FRONTEND": "noninteractive", "LC_ALL": "C.UTF-8", "XDG_CONFIG_HOME": "/root/.config"}
      | combine({"NODE_EXTRA_CA_CERTS": fog_ca_file} if fog_tls_ca is defined else {}) }}
 fog_if_changed: sh {{ fog_state_directory }}/run-if-changed.sh
 fog_command: runuser -u mobilecoin -- env --chdir={{ fog_host_directory }} mobilecoin fog
+# A wait reads the status at the first interval, and fails if it sees no progress during the second.
+fog_poll_seconds: 2
+fog_stall_seconds: 1200
+# A running host counts as broken if it does not work for this long.
+fog_recovery_seconds: 30
+fog_request_certificate: "{{ fog_if_changed }} certbot 'sh deploy/fog/obtain-certificate.sh'"
+fog_verify_certificate: >-
+  openssl verify -verify_hostname {{ fog_domain }} -untrusted /etc/mobilecoin/tls/fullchain.pem /etc/mobilecoin/tls/fullchain.pem
 fog_address_flags: --listen {{ fog_private_address }}:8443 --peer-address {{ fog_private_address }}:8090
 fog_network_flags: >-
   --url fog://{{ fog_domain }} --network {{ fog_network if fog_has_preset else "/etc/mobilecoin/network.json" }}

@@ -1,10 +1,14 @@
-# A first sync of the main network takes hours. Other problems, such as an expiring certificate, must not hold up a run.
-- name: Wait until failover would work (mobilecoin fog status shows the progress)
-  ansible.builtin.command: "{{ fog_command }} status --json"
-  register: fog_status
-  changed_when: false
-  # Status 3 means that the command found a problem.
-  failed_when: fog_status.rc not in [0, 3]
-  until: fog_status.rc not in [0, 3] or (fog_status.stdout | from_json).failover.ok
-  retries: 8640
-  delay: 10
+# A host's status shows only its own progress, so each host's start is followed on that host.
+# Other problems, such as an expiring certificate, must not hold up a run.
+- name: Wait until this host has started
+  fog_wait: { goals: [started, failover] }
+  register: fog_start
+
+- name: Wait until the other host has started
+  fog_wait: { goals: [started, failover] }
+  delegate_to: "{{ 'second' if inventory_hostname == 'first' else 'first' }}"
+  when: "'failover' not in fog_start.reached"
+
+- name: Wait until failover would work
+  fog_wait: { goals: [failover] }
+  when: "'failover' not in fog_start.reached"

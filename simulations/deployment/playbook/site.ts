@@ -24,6 +24,8 @@ export interface Site {
   readonly second: Machine;
   readonly storage: string;
   readonly network: PrivateNetwork;
+  /** The directories to which the playbook moves the root key. */
+  readonly keyDestinations: readonly string[];
   /** The secret path of the alert webhook's URL. */
   readonly webhookSecret: string;
 }
@@ -32,7 +34,8 @@ export interface Site {
 export async function createSite(sandbox: Sandbox, handover: Handover): Promise<Site> {
   const directory = join(handover.directory, "operator");
   const storage = join(handover.directory, "storage");
-  for (const path of [directory, storage]) mkdirSync(path);
+  const keyDestinations = ["drive-a", "drive-b"].map((name) => join(directory, name));
+  for (const path of [directory, storage, ...keyDestinations]) mkdirSync(path);
   execFileSync("tar", ["-xzf", handover.tarball], { cwd: directory });
   const publicKey = configureSsh(directory);
   createCertificates(directory);
@@ -65,6 +68,7 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
     fog_backup_storage: STORAGE_MOUNT,
     fog_alert_webhook: webhook,
     fog_require_tokens: false,
+    fog_key_destinations: keyDestinations,
     fog_archives: [network.archiveUrl],
     fog_development_root: network.developmentRoot,
     fog_tls_certificate: join(directory, "fullchain.pem"),
@@ -83,7 +87,7 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
     ANSIBLE_REMOTE_TMP: "/root/.ansible/tmp",
     NODE_EXTRA_CA_CERTS: vars.fog_tls_ca,
   };
-  return { directory, environment, first, second, storage, network, webhookSecret };
+  return { directory, environment, first, second, storage, network, keyDestinations, webhookSecret };
 }
 
 /** Creates a key, makes SSH use it inside the sandbox, and returns the public key's file. */

@@ -1,6 +1,6 @@
 /** Combines doctor's checks of a host and of its public URL. A positive answer always rests on a real request. */
 import { existsSync } from "node:fs";
-import type { KeyStatus } from "@mobilecoin-ts/fog-site/internal";
+import { isFit, type KeyStatus } from "@mobilecoin-ts/fog-site/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { MAX_LAG } from "../../../health/conditions.ts";
 import { readNetworkHeight } from "../../../network/network-height.ts";
@@ -100,6 +100,7 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
   const status: SiteStatus = {
     ok: findings.isHealthy,
     url: site.url,
+    working: host.health !== undefined && isFit(host.health),
     // Reports come from the database, so a host without new blocks still serves valid ones.
     payments: qualifyAnswer(
       payments,

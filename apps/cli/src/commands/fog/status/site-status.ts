@@ -12,6 +12,8 @@ export interface SiteStatus {
   /** Whether none of the findings is a problem. */
   readonly ok: boolean;
   readonly url: string;
+  /** Whether this host has loaded its maps, reaches the database and follows the chain. */
+  readonly working: boolean;
   readonly payments: Answer;
   readonly sync: Answer;
   readonly failover: Answer;
