@@ -7,6 +7,7 @@ import { formatNetwork } from "@mobilecoin-ts/sdk";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { expect, test } from "vitest";
 import { readSourceLock } from "../../apps/cli/src/commands/enclave/lock-files.ts";
+import { readArchive } from "../../apps/cli/src/commands/fog/backup/archive.ts";
 import { findNetwork } from "../../apps/cli/src/commands/fog/setup/find-network.ts";
 import { readSiteSettings } from "../../apps/cli/src/commands/fog/site/read-settings.ts";
 import { freePorts, isFree } from "../../packages/devnet/src/ports.ts";
@@ -123,6 +124,16 @@ describeReleases(
       const files = readFiles(join(scratch.path, "fog"), ["data", "certificates/root.key"]);
       expect(files.map(([name]) => name)).toContain("fog.toml");
       expect(readFiles(restored)).toEqual(files);
+    });
+
+    test("a new backup replaces it, and has the same files", async () => {
+      using scratch = mkdtempDisposableSync(join(tmpdir(), "released-"));
+      extractArchive(released, ARCHIVE, scratch.path);
+      const backup = join(scratch.path, FOG_BACKUP_FILE);
+      const listNames = () => [...readArchive(backup).entries.keys()];
+      const before = listNames();
+      await runCommand(["fog", "backup-host", backup, "--dir", join(scratch.path, "fog")]);
+      expect(listNames()).toEqual(before);
     });
   },
   ARCHIVE,

@@ -1,2 +1,2 @@
-export { readManifest } from "./gramine/check-manifest.ts";
+export { checkManifest, readManifest } from "./gramine/check-manifest.ts";
 export { deriveLimits } from "./gramine/enclave-size.ts";

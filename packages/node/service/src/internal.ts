@@ -17,3 +17,4 @@ export { adminTransport, NO_ADMIN_TOKEN, readAdminToken } from "./client/admin-t
 export { parseConnectionString } from "./postgres/connection-string.ts";
 export { CHILD_SIGNAL_FLAGS } from "./run/child-signals.ts";
 export { HeldRequests, isHeldService } from "./server/held-requests.ts";
+export { readTlsFiles } from "./server/tls-files.ts";

@@ -33,6 +33,18 @@ const savedKeysCodec = message<SavedKeys>("SavedKeys", {
   originId: f.bytes(101),
 });
 
+/** Returns the state in a state file's contents. Throws if they are unusable. */
+export function decodeStateFile(bytes: Uint8Array, name: string): SavedState {
+  const state = {
+    ...decodeApiMessage(IngestStateFileSchema, bytes),
+    ...savedKeysCodec.decode(bytes, { form: "wire" }),
+  };
+  if (state.summary !== undefined && state.sealedIngressKey.length > 0) {
+    return { ...state, originId: state.originId.length > 0 ? state.originId : undefined };
+  }
+  throw new Error(`${name} is not a valid ingest state file`);
+}
+
 /** The file that persists a server's state across restarts (06 section 2.7.8). */
 export class StateFile {
   readonly path: string;
@@ -60,15 +72,7 @@ export class StateFile {
   /** Returns the saved state, or undefined if the file is missing. Throws if it is unusable. */
   read(): SavedState | undefined {
     if (!existsSync(this.path)) return undefined;
-    const bytes = new Uint8Array(readFileSync(this.path));
-    const state = {
-      ...decodeApiMessage(IngestStateFileSchema, bytes),
-      ...savedKeysCodec.decode(bytes, { form: "wire" }),
-    };
-    if (state.summary !== undefined && state.sealedIngressKey.length > 0) {
-      return { ...state, originId: state.originId.length > 0 ? state.originId : undefined };
-    }
-    throw new Error(`${this.path} is not a valid ingest state file`);
+    return decodeStateFile(new Uint8Array(readFileSync(this.path)), this.path);
   }
 
   /** Returns an unused `.bak` path. An earlier backup may hold the only copy of a key, so later ones are numbered. */

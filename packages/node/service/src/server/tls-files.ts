@@ -18,7 +18,7 @@ export interface TlsMaterial {
 }
 
 /** Reads both files and checks that the key matches the certificate. @throws ServiceError `TlsFiles` */
-function readTlsFiles(files: TlsFiles): TlsMaterial {
+export function readTlsFiles(files: TlsFiles): TlsMaterial {
   try {
     const material = {
       cert: readTextFile(files.chainFile),

@@ -1,20 +1,29 @@
-/** A backup replaces only an earlier backup of the same host, and only after it has been read back from the storage. */
-import { X509Certificate } from "node:crypto";
-import { existsSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
-import { dirname, resolve } from "node:path";
-import { isDeepStrictEqual } from "node:util";
+/**
+ * A backup replaces only an earlier backup of the same host, and only after it has been read back from the storage. An
+ * earlier backup with a key that the host has lost is copied first, so no interruption can lose that key.
+ */
+import { hash, X509Certificate } from "node:crypto";
+import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
 import { syncDirectory, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { CliError } from "../../../core/cli-error.ts";
 import { readRootCertificate } from "../../../files/fog-authority.ts";
 import { SOURCE_LOCK_FILE } from "../../enclave/lock-files.ts";
 import type { SiteConfig } from "../site/site-config.ts";
 import { listSiteFiles, type SiteFiles } from "../site/site-files.ts";
-import { type Entries, formatArchive, LOCK, looksLikeBackup, readArchive, readConfig } from "./archive.ts";
-import { isWithin, locateEntry, nameEntry } from "./entry-paths.ts";
-import { countPemBlocks, findOfflineKey, hasEncryptedKey } from "./offline-keys.ts";
+import { type Entries, formatArchive, LOCK, parseArchive, readArchive, readConfig } from "./archive.ts";
+import { locateEntry, nameEntry } from "./entry-paths.ts";
+import { findLostKeys } from "./lost-keys.ts";
+import { findOfflineKey } from "./offline-keys.ts";
 import { type HostSnapshot, readHost, resolveLinks } from "./read-host.ts";
 
-/** Backs up a host, and returns the text to print. @throws CliError; DocumentError; the system's error */
+const KEPT = ".kept-";
+
+/**
+ * Backs up a host, and returns the text to print.
+ *
+ * @throws CliError, also after a successful backup if the host has lost a key; DocumentError; the system's error
+ */
 export async function backUpHost(path: string, directory: string): Promise<string> {
   const files = listSiteFiles(resolve(directory));
   if (!existsSync(files.config))
@@ -24,64 +33,90 @@ export async function backUpHost(path: string, directory: string): Promise<strin
       advice: "mount the backup storage, or create that directory",
     });
   const file = resolveLinks(path);
-  const unverified = `${file}.unverified`;
 
-  const host = readHost(files, [file, unverified]);
-  const root = readRootCertificate(files.rootCertificate);
-  requireReplaceable(file, files, host.config, root);
-  const notes = [...omitOfflineKeys(host, files, root), ...describeGaps(host, files)];
+  const host = readHost(files);
   const { entries } = host;
+  const root = readRootCertificate(files.rootCertificate);
+  rejectOfflineKeys(entries, files, root);
   entries.set(LOCK, { ...entries.get("fog.toml")!, bytes: readFileSync(SOURCE_LOCK_FILE) });
+  const archive = formatArchive(entries);
+  // Do not store an archive that a restore would reject, such as one with an unsafe name.
+  parseArchive(archive, path);
 
+  const earlier = readEarlierBackup(file, files, host.config, root);
+  const lost = earlier === undefined ? [] : findLostKeys(earlier, entries, files);
+  const kept = lost.length === 0 ? undefined : await keepBackup(file);
+  await writeVerified(file, archive);
+  if (kept !== undefined)
+    throw new CliError(
+      `this host has lost keys that its earlier backup has: ${lost.join(", ")}. That backup is now ${kept}, and ${path} is a new one without them`,
+      {
+        advice:
+          "recover the keys from the earlier backup; see Lost keys in docs/operators/fog-maintenance.md",
+      },
+    );
+
+  const count = [...entries.values()].filter(({ bytes }) => bytes).length;
+  return [
+    `Backed up ${count} files to ${path}, and verified the archive. It contains secrets.`,
+    ...describeOmissions(host, files),
+    ...describeGaps(host, files),
+    ...describeKeptBackups(file),
+  ].join("\n");
+}
+
+/** Checks that no file has the root key or an enclave signing key. @throws CliError */
+function rejectOfflineKeys(entries: Entries, files: SiteFiles, root: X509Certificate): void {
+  for (const [name, { bytes }] of entries) {
+    const key = bytes && findOfflineKey(bytes, root);
+    if (key === undefined) continue;
+    throw new CliError(
+      `${locateEntry(files.directory, name)} contains ${key}, which a backup must never include`,
+      {
+        advice: "copy the key to two offline drives, remove it from that file, and repeat this command",
+      },
+    );
+  }
+}
+
+/** Copies a backup, and returns the copy's path. The name depends on the contents, so it replaces no other backup. */
+async function keepBackup(file: string): Promise<string> {
+  const bytes = readFileSync(file);
+  const kept = `${file}${KEPT}${hash("sha256", bytes).slice(0, 16)}`;
+  await writeVerified(kept, bytes);
+  return kept;
+}
+
+/** Replaces a file once the storage has returned its new contents. @throws CliError; the system's error */
+async function writeVerified(file: string, bytes: Buffer): Promise<void> {
+  const unverified = `${file}.unverified`;
   try {
-    writeFileAtomicallySync(unverified, formatArchive(entries), { secret: true });
-    if (!isDeepStrictEqual(listContents(readArchive(unverified).entries), listContents(entries)))
+    writeFileAtomicallySync(unverified, bytes, { secret: true });
+    if (!readFileSync(unverified).equals(bytes))
       throw new CliError(`the storage did not return the data that was written to ${unverified}`);
     renameSync(unverified, file);
   } finally {
     rmSync(unverified, { force: true });
   }
   await syncDirectory(dirname(file));
-
-  const count = [...entries.values()].filter(({ bytes }) => bytes).length;
-  return [
-    `Backed up ${count} files to ${path}, and verified the archive. It contains secrets.`,
-    ...notes,
-  ].join("\n");
 }
 
-/** Removes the files with offline keys, and returns notes about them. @throws CliError if such a file has another use */
-function omitOfflineKeys(
-  { entries, required }: HostSnapshot,
-  files: SiteFiles,
-  root: X509Certificate,
-): string[] {
-  const notes: string[] = [];
-  for (const [name, { bytes }] of entries) {
-    if (bytes === undefined) continue;
-    const path = locateEntry(files.directory, name);
-    const isRequired = required.some((other) => isWithin(other, path));
-    const isRootKeyFile = path === files.rootKey;
-    const key = isRootKeyFile ? "the root key" : findOfflineKey(bytes, root);
-    if (key !== undefined && (isRequired || (!isRootKeyFile && countPemBlocks(bytes) > 1)))
-      throw new CliError(`${path} contains ${key}, which a backup must never include`, {
-        advice: "copy the key to two offline drives, remove it from that file, and repeat this command",
-      });
+function describeOmissions({ omitted }: HostSnapshot, files: SiteFiles): string[] {
+  if (omitted.length === 0) return [];
+  const remarks = new Map([
+    [files.rootKey, " (the root key; copy it to two offline drives, and delete it here)"],
+    [dirname(files.ledger), " (Fog downloads the blocks again)"],
+  ]);
+  return ["The backup does not include:", ...omitted.map((path) => `  ${path}${remarks.get(path) ?? ""}`)];
+}
 
-    if (key !== undefined)
-      notes.push(
-        `Note: ${path} contains ${key}, and is not in this backup. Copy it to two offline drives, and delete it here.`,
-      );
-    else if (!isRequired && looksLikeBackup(bytes))
-      notes.push(`Note: ${path} is another backup, and is not in this one.`);
-    else if (!isRequired && hasEncryptedKey(bytes))
-      notes.push(
-        `Note: ${path} contains an encrypted key, which may be the root key, and is not in this backup.`,
-      );
-    else continue;
-    entries.delete(name);
-  }
-  return notes;
+function describeKeptBackups(file: string): string[] {
+  return readdirSync(dirname(file))
+    .filter((name) => name.startsWith(`${basename(file)}${KEPT}`))
+    .map(
+      (name) =>
+        `Warning: ${join(dirname(file), name)} was kept because this host had lost one of its keys. Delete it once that key is recovered or no longer needed.`,
+    );
 }
 
 function describeGaps({ config, entries, invalidManifests }: HostSnapshot, files: SiteFiles): string[] {
@@ -90,16 +125,21 @@ function describeGaps({ config, entries, invalidManifests }: HostSnapshot, files
       `Warning: ${manifest} is not a valid manifest, so the backup lacks the files that it measures.`,
   );
   if (![...entries.keys()].some((name) => name.startsWith("keys/server-")))
-    notes.push("Note: this host has no ingress key yet. Back it up again after its first start.");
+    notes.push("Note: this host has no ingress key. Back it up again once it has started and has one.");
   if (config.database === undefined && entries.has(nameEntry(files.directory, files.database)))
     notes.push("Note: the backup includes this trial's embedded database, which cannot be downloaded again.");
   return notes;
 }
 
-/** Checks that a file is missing, is empty, or is a backup of this host. @throws CliError */
-function requireReplaceable(file: string, files: SiteFiles, config: SiteConfig, root: X509Certificate): void {
+/** Returns the entries of this host's backup, or undefined if the file is missing or empty. @throws CliError for any other file */
+function readEarlierBackup(
+  file: string,
+  files: SiteFiles,
+  config: SiteConfig,
+  root: X509Certificate,
+): Entries | undefined {
   const stats = statSync(file, { throwIfNoEntry: false });
-  if (stats === undefined || (stats.isFile() && stats.size === 0)) return;
+  if (stats === undefined || (stats.isFile() && stats.size === 0)) return undefined;
   const advice = "choose another file name, or move that file away";
   let entries: Entries;
   try {
@@ -121,6 +161,7 @@ function requireReplaceable(file: string, files: SiteFiles, config: SiteConfig, 
       `${file} is the backup of another host: expected the peer_address ${config.peerAddress}, got ${earlier.peerAddress}`,
       { advice },
     );
+  return entries;
 }
 
 function hasPublicKey(certificate: Buffer | undefined, root: X509Certificate): boolean {
@@ -130,8 +171,4 @@ function hasPublicKey(certificate: Buffer | undefined, root: X509Certificate): b
     // An invalid certificate does not identify this Fog.
     return false;
   }
-}
-
-function listContents(entries: Entries): Map<string, Buffer | undefined> {
-  return new Map([...entries].map(([name, { bytes }]) => [name, bytes]));
 }

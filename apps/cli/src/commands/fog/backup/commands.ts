@@ -5,8 +5,9 @@ import { printLine } from "../../../terminal/terminal.ts";
 import { type DirectoryOptions, directoryOption } from "../directory-option.ts";
 
 const BACKUP_HELP = `
-The tar archive has the host's directory without its downloaded blocks, and every file that fog.toml names. It contains
-secrets, but never the root key or the enclave signing key. The host can keep running. Back up PostgreSQL separately.`;
+The tar archive has the host's own files and every file that fog.toml names, and the command lists what it leaves out.
+It contains secrets, but never the root key or the enclave signing key. If the earlier archive has a key that the host
+has lost, it is kept under another name, and the command fails. The host can keep running. Back up PostgreSQL separately.`;
 
 const RESTORE_HELP = `
 Files from outside the host's directory return to their original paths. No existing file is overwritten. If root runs

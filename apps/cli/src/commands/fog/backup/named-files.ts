@@ -3,10 +3,12 @@ import { basename, dirname, isAbsolute, join, resolve } from "node:path";
 import { parseConnectionString } from "@mobilecoin-ts/service/internal";
 import { parse, TomlError } from "smol-toml";
 import { z } from "zod";
+import { resolvePath } from "../site/setting-paths.ts";
 import type { SiteConfig } from "../site/site-config.ts";
 import { PRESETS } from "../site/site-network.ts";
 import { isWithin } from "./entry-paths.ts";
 
+const FILE_SETTINGS = ["network", "tlsCertificate", "tlsKey", "clientSecretFile", "pccsCa"] as const;
 const DATABASE_FILES = ["sslrootcert", "sslcert", "sslkey", "sslcrl", "passfile"];
 
 const locations = z.array(z.union([z.string(), z.object({ uri: z.string().optional() })])).default([]);
@@ -25,25 +27,22 @@ export interface FileSource {
 export interface NamedFiles {
   /** The absolute paths of the files and directories without which the host cannot start. */
   readonly required: string[];
-  /** The other existing files of the manifests, such as their templates. */
-  readonly optional: string[];
+  /** The required paths that a manifest lists. Only these may be directories. */
+  readonly measured: string[];
+  /** The existing files that are named after a manifest, such as its template. */
+  readonly siblings: string[];
   /** The manifests whose measured files are unknown, because they cannot be parsed. */
   readonly invalidManifests: string[];
 }
 
-/** Returns the files that a configuration names, except for block archives. @throws PostgresError `InvalidUrl` */
+/** Returns the files that a configuration names, except for block archives. @throws SettingError; PostgresError `InvalidUrl` */
 export function listNamedFiles(config: SiteConfig, directory: string, source: FileSource): NamedFiles {
   const exists = (path: string) => source.list(dirname(path)).includes(basename(path));
-  const { network, tlsCertificate, tlsKey, clientSecretFile, pccsCa } = config;
-  const required = [
-    PRESETS.has(network) ? undefined : network,
-    tlsCertificate,
-    tlsKey,
-    clientSecretFile,
-    pccsCa,
-  ]
-    .filter((path) => path !== undefined)
-    .map((path) => resolve(directory, path));
+  const required = FILE_SETTINGS.flatMap((setting) => {
+    const path = config[setting];
+    if (path === undefined || (setting === "network" && PRESETS.has(path))) return [];
+    return resolvePath(setting, path, directory);
+  });
 
   const parameters = parseConnectionString(config.database ?? "");
   for (const keyword of DATABASE_FILES) {
@@ -53,31 +52,33 @@ export function listNamedFiles(config: SiteConfig, directory: string, source: Fi
     required.push([resolve(directory, path), resolve(path)].find(exists) ?? resolve(directory, path));
   }
 
-  const optional: string[] = [];
+  const measured: string[] = [];
+  const siblings: string[] = [];
   const invalidManifests: string[] = [];
-  for (const setting of [config.ingestManifest, config.viewManifest, config.ledgerManifest]) {
-    if (setting === undefined) continue;
-    const stem = resolve(directory, setting.replace(/\.manifest(\.sgx)?$/, ""));
+  for (const setting of ["ingestManifest", "viewManifest", "ledgerManifest"] as const) {
+    const name = config[setting];
+    if (name === undefined) continue;
+    const stem = resolvePath(setting, name.replace(/\.manifest(\.sgx)?$/, ""), directory);
     const parent = dirname(stem);
     const isSigned = config.enclaveMode !== "gramine-direct";
     const manifest = `${stem}.manifest${isSigned ? ".sgx" : ""}`;
     required.push(manifest, ...(isSigned ? [`${stem}.sig`] : []));
-    const siblings = source.list(parent).map((name) => join(parent, name));
-    optional.push(...siblings.filter((path) => path.startsWith(`${stem}.`)));
+    const paths = source.list(parent).map((other) => join(parent, other));
+    siblings.push(...paths.filter((path) => path.startsWith(`${stem}.`)));
     if (!exists(manifest)) continue;
 
-    const measured = listMeasuredFiles(source.readText(manifest));
-    if (measured === undefined) invalidManifests.push(manifest);
+    const listed = listMeasuredFiles(source.readText(manifest));
+    if (listed === undefined) invalidManifests.push(manifest);
     // The sets that sign-enclaves.sh creates for upgrades share the `files` directory next to them.
     const stores = [parent, join(parent, "..", "files")];
-    for (const path of measured ?? []) {
+    for (const path of listed ?? []) {
       const file = resolve(parent, path);
       if (file === parent || !stores.some((store) => isWithin(store, file))) continue;
       // The bundle has a relative path, and normally comes from the release.
-      if (isAbsolute(path) || exists(file)) required.push(file);
+      if (isAbsolute(path) || exists(file)) measured.push(file);
     }
   }
-  return { required: [...new Set(required)], optional, invalidManifests };
+  return { required: [...new Set([...required, ...measured])], measured, siblings, invalidManifests };
 }
 
 /** Returns the host paths of a manifest's mounts and trusted files, or undefined if it is invalid. */

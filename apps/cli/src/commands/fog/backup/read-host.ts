@@ -1,21 +1,23 @@
-/** Reads a host's files while it runs. Links are followed, so that a backup has contents and no links. */
+/** Reads a fixed list of a host's files while it runs. Links are followed, so that a backup has contents and no links. */
 import { existsSync, readdirSync, readFileSync, realpathSync, type Stats, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../../../core/cli-error.ts";
-import { resolveUserPath } from "../../../core/user-path.ts";
 import { parseConfig, type SiteConfig } from "../site/site-config.ts";
 import type { SiteFiles } from "../site/site-files.ts";
 import { Accounts } from "./accounts.ts";
-import { type Entry, EXTERNAL, LOCK, MAX_BYTES, MAX_ENTRIES } from "./archive.ts";
-import { isWithin, nameEntry } from "./entry-paths.ts";
+import { type Entry, EXTERNAL, LIST, LOCK, MAX_BYTES, MAX_ENTRIES } from "./archive.ts";
+import { isExternal, isWithin, locateEntry, nameEntry } from "./entry-paths.ts";
 import { type FileSource, listNamedFiles } from "./named-files.ts";
+import { listOwnFiles } from "./own-files.ts";
 
 const MAX_PASSES = 10;
 const MAX_READS = 100;
 /** The end of the name of a file that is being written atomically. */
 export const PARTIAL_FILE = /\.part$/;
+
+const MANIFEST_FILE = /\.(manifest|manifest\.sgx|sig|template)$/;
 
 const DISK: FileSource = {
   list: (directory) => (existsSync(directory) ? readdirSync(directory) : []),
@@ -25,8 +27,8 @@ const DISK: FileSource = {
 export interface HostSnapshot {
   readonly config: SiteConfig;
   readonly entries: Map<string, Entry>;
-  /** The paths of the files and directories without which the host cannot start. */
-  readonly required: readonly string[];
+  /** The paths in the host's directory and next to its manifests that are not on the list. */
+  readonly omitted: readonly string[];
   readonly invalidManifests: readonly string[];
 }
 
@@ -34,15 +36,14 @@ export interface HostSnapshot {
  * Reads a host until two passes agree, which gives the state of one instant. Fog replaces its own files atomically, so
  * the last pass is also usable if they keep changing. That is not true of a trial's database.
  *
- * @param excluded Paths to leave out, such as the backup itself.
  * @throws CliError; DocumentError; the system's error
  */
-export function readHost(files: SiteFiles, excluded: readonly string[]): HostSnapshot {
+export function readHost(files: SiteFiles): HostSnapshot {
   const accounts = new Accounts();
   const database = `${nameEntry(files.directory, files.database)}/`;
-  let previous = readOnce(files, excluded, accounts);
+  let previous = readOnce(files, accounts);
   for (let pass = 2; ; pass++) {
-    const current = readOnce(files, excluded, accounts);
+    const current = readOnce(files, accounts);
     const changed = [...previous.entries.keys(), ...current.entries.keys()].filter(
       (name) => !isDeepStrictEqual(previous.entries.get(name)?.bytes, current.entries.get(name)?.bytes),
     );
@@ -57,19 +58,20 @@ export function readHost(files: SiteFiles, excluded: readonly string[]): HostSna
   }
 }
 
-function readOnce(files: SiteFiles, excluded: readonly string[], accounts: Accounts): HostSnapshot {
+function readOnce(files: SiteFiles, accounts: Accounts): HostSnapshot {
   const { directory } = files;
   const config = parseConfig(readTextFile(files.config), files.config);
   const named = listNamedFiles(config, directory, DISK);
   const { token, rootCertificate, reportChain, reportKey } = files;
   const required = [files.config, token, rootCertificate, reportChain, reportKey, ...named.required];
-  const skipped = new Set(
-    [
-      ...excluded,
-      ...["data", "lost+found", EXTERNAL, LOCK].map((name) => join(directory, name)),
-      ...(config.archives ?? []).map((archive) => resolveUserPath(archive, directory)),
-    ].map(resolveLinks),
-  );
+  const trial = config.database === undefined ? [files.database] : [];
+  const trees = [...named.measured, ...trial];
+  const listed = [
+    ...required,
+    ...listOwnFiles(files, DISK.list(files.keys)),
+    ...named.siblings.filter((path) => MANIFEST_FILE.test(path)),
+    ...trial,
+  ];
 
   const entries = new Map<string, Entry>();
   let total = 0;
@@ -83,13 +85,13 @@ function readOnce(files: SiteFiles, excluded: readonly string[], accounts: Accou
     const name = nameEntry(directory, path);
     const real = resolveLinks(path);
     const stats = statSync(path, { throwIfNoEntry: false });
-    if (stats === undefined || entries.has(name) || skipped.has(real) || ancestors.includes(real)) return;
+    if (stats === undefined || entries.has(name) || ancestors.includes(real)) return;
     total += stats.size;
     if (total > MAX_BYTES / 2 || entries.size > MAX_ENTRIES / 2)
       throw new CliError(`the host has too much data for a backup, which became too large at ${path}`, {
-        advice: `move the files that Fog does not need out of ${directory}`,
+        advice: `check the files that ${files.config} and its manifests name; if a trial has grown this large, copy its directory while it is stopped`,
       });
-    if (stats.isDirectory()) {
+    if (stats.isDirectory() && trees.some((tree) => isWithin(tree, path))) {
       entries.set(name, describe(stats));
       for (const child of DISK.list(path))
         if (!PARTIAL_FILE.test(child)) add(join(path, child), [...ancestors, real]);
@@ -99,21 +101,19 @@ function readOnce(files: SiteFiles, excluded: readonly string[], accounts: Accou
     }
   };
 
-  add(directory, []);
-  const trial = config.database === undefined && existsSync(files.database) ? [files.database] : [];
-  for (const path of [...required, ...named.optional, ...trial]) {
-    if (isWithin(join(directory, EXTERNAL), path))
-      throw new CliError(
-        `the host needs ${path}, but a backup reserves the name ${EXTERNAL} for outside files`,
-        {
-          advice: `move that file to another directory, and correct ${files.config}`,
-        },
-      );
+  for (const path of listed) {
+    const reserved = [EXTERNAL, LIST, LOCK].find((name) => isWithin(join(directory, name), path));
+    if (reserved !== undefined)
+      throw new CliError(`the host needs ${path}, but a backup reserves the name ${reserved}`, {
+        advice: `move that file to another directory, and correct ${files.config}`,
+      });
     add(path, []);
-    if (required.includes(path) && !entries.has(nameEntry(directory, path)))
+    if (!entries.has(nameEntry(directory, path))) {
+      if (!required.includes(path)) continue;
       throw new CliError(`the host needs ${path}, which is missing or is not a regular file`, {
         advice: `restore that file, or correct ${files.config}`,
       });
+    }
     // A restore creates missing directories with the same modes and owners.
     const top = isWithin(directory, path) ? directory : resolve(path, "/");
     for (let parent = path; parent !== top; ) {
@@ -122,12 +122,15 @@ function readOnce(files: SiteFiles, excluded: readonly string[], accounts: Accou
       if (!entries.has(name)) entries.set(name, describe(statSync(parent)));
     }
   }
-  return {
-    config,
-    entries,
-    required,
-    invalidManifests: named.invalidManifests,
-  };
+
+  const present = [...entries]
+    .filter(([name, { bytes }]) => !bytes && !isExternal(name))
+    .map(([name]) => locateEntry(directory, name))
+    .flatMap((parent) => DISK.list(parent).map((child) => join(parent, child)));
+  const omitted = [...new Set([...present, ...named.siblings])].filter(
+    (path) => !entries.has(nameEntry(directory, path)) && !PARTIAL_FILE.test(path),
+  );
+  return { config, entries, omitted: omitted.sort(), invalidManifests: named.invalidManifests };
 }
 
 /** Returns a file's contents, or undefined if it has just been deleted. @throws CliError if it is being modified */

@@ -9,7 +9,8 @@ import {
   statSync,
   symlinkSync,
 } from "node:fs";
-import { join } from "node:path";
+import { homedir } from "node:os";
+import { join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { initSite } from "../setup/init-site.ts";
@@ -106,6 +107,18 @@ test("a damaged or unsafe archive restores nothing", async () => {
   rewrite(`external${parent}/etc/unnamed`, {});
   expect(await restore()).toContain("fog.toml does not name it");
   expect(existsSync(join(parent, "etc/unnamed"))).toBe(false);
+});
+
+test("a path in the home directory is backed up and restored", async () => {
+  const { parent, files, backup } = await prepareHost();
+  write(
+    files.config,
+    readFileSync(files.config, "utf8").replaceAll(`"${parent}/`, `"~/${relative(homedir(), parent)}/`),
+  );
+  await backUpHost(backup, files.directory);
+  for (const name of ["fog", "etc"]) rmSync(join(parent, name), { recursive: true });
+  expect(await restoreHost(backup, files.directory)).not.toContain("Warning");
+  expect(readFileSync(join(parent, "etc/tls.key"), "utf8")).toBe("<tls.key>");
 });
 
 test("a restore reports enclaves of another release", async () => {

@@ -49,7 +49,7 @@ export async function restoreHost(file: string, directory: string): Promise<stri
     ([name, target]) =>
       `Warning: did not restore ${locate(name)}, a link to ${JSON.stringify(target)}. Create it if the host needs it.`,
   );
-  const wanted = [...named.required, ...named.optional];
+  const wanted = [...named.required, ...named.siblings];
   for (const [name, entry] of entries) {
     const path = locate(name);
     const isWanted = wanted.some((other) => isWithin(other, path) || (!entry.bytes && isWithin(path, other)));

@@ -18,7 +18,7 @@ import { CliError } from "../../../core/cli-error.ts";
 import { printLine, type Terminal } from "../../../terminal/terminal.ts";
 import { countOutputs } from "../site/count-outputs.ts";
 import { measureMemory, readMapCosts } from "../site/map-costs.ts";
-import { readSiteSettings } from "../site/read-settings.ts";
+import { readStartupSettings } from "../site/read-settings.ts";
 import { updateWalletDescription } from "../site/wallet-description.ts";
 import { describeIngestEnclave } from "./enclave-upgrade.ts";
 import { launchPart } from "./launch-part.ts";
@@ -33,7 +33,7 @@ const SERVERS = ["ingest", "report", "view", "ledger"] as const;
 
 /** Runs a Fog host until Ctrl-C. @throws CliError; SiteError */
 export async function runSite(directory: string, level: string, terminal: Terminal): Promise<void> {
-  const site = await readSiteSettings(directory);
+  const site = await readStartupSettings(directory);
   const logger = createLogger({ name: "mc_fog", level });
   const parts = new HostParts(logger);
   mkdirSync(dirname(site.files.ledger), { recursive: true });

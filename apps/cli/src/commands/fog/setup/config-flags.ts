@@ -1,7 +1,8 @@
-import { isAbsolute, resolve, sep } from "node:path";
+import { sep } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../../../core/cli-error.ts";
+import { resolveLocation, resolvePath } from "../site/setting-paths.ts";
 import { nameFile } from "../site/shared-files.ts";
 import { parseConfig, SETTINGS, SettingError, type SiteConfig } from "../site/site-config.ts";
 import type { SiteFiles } from "../site/site-files.ts";
@@ -23,7 +24,7 @@ export function shortenPaths<Config extends Partial<SiteConfig>>(config: Config,
   const shortened = PATHS.flatMap((setting) => {
     const path = config[setting];
     if (path === undefined) return [];
-    const file = isAbsolute(path) ? path : resolve(files.directory, path);
+    const file = resolvePath(setting, path, files.directory);
     return [[setting, file.startsWith(`${files.directory}${sep}`) ? nameFile(files, file) : file] as const];
   });
   return { ...config, ...Object.fromEntries(shortened) };
@@ -31,9 +32,13 @@ export function shortenPaths<Config extends Partial<SiteConfig>>(config: Config,
 
 /** Checks that the flags of a repeated command agree with fog.toml. @throws SettingError */
 export function requireSameSettings(flags: Partial<SiteConfig>, { files, enclaves }: SiteSettings): void {
-  const stored = shortenPaths(parseConfig(readTextFile(files.config), files.config), files);
+  const normalize = (settings: Partial<SiteConfig>) => ({
+    ...shortenPaths(settings, files),
+    archives: settings.archives?.map((archive) => resolveLocation("archives", archive, files.directory)),
+  });
+  const stored = normalize(parseConfig(readTextFile(files.config), files.config));
   const config = { ...stored, enclaveMode: enclaves.ingest.enclaveMode };
-  const wanted = shortenPaths(flags, files);
+  const wanted = normalize(flags);
   const different = SETTINGS.find(
     (name) => wanted[name] !== undefined && !isDeepStrictEqual(wanted[name], config[name]),
   );

@@ -1,16 +1,20 @@
 import { generateKeyPairSync } from "node:crypto";
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { homedir } from "node:os";
+import { join, relative } from "node:path";
 import { formatNetwork, mainnet, testnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
-import { readSiteSettings } from "../site/read-settings.ts";
+import { readSourceLock } from "../../enclave/lock-files.ts";
+import { readSiteSettings, readStartupSettings } from "../site/read-settings.ts";
 import { exchangeFiles } from "../site/shared-files.ts";
+import { formatConfig, parseConfig } from "../site/site-config.ts";
 import { identifyEnclave } from "../site/site-enclaves.ts";
+import { listSiteFiles } from "../site/site-files.ts";
 import { loadNetwork } from "../site/site-network.ts";
 import { updateWalletDescription } from "../site/wallet-description.ts";
 import { prepareSite } from "../testing/site-fixture.ts";
 import { planAuthority } from "./authority.ts";
-import { formatKey, issueRoot } from "./certificates.ts";
+import { createKey, formatKey, issueRoot } from "./certificates.ts";
 import { initSite } from "./init-site.ts";
 import { createFiles } from "./new-files.ts";
 import { renewCertificate } from "./renew-certificate.ts";
@@ -143,3 +147,92 @@ test("a moved directory's description keeps earlier enclaves and other Fogs", as
   expect(trust.fogIngest.slice(0, -1)).toEqual(testnet.trust.fogIngest);
   expect(fogLedger).toEqual(["insecure-fog-ledger://localhost:8443/"]);
 });
+
+test("init rejects the settings that run rejects, before it writes a file", async () => {
+  const { parent, options, files } = await prepareSite();
+  const save = (name: string, contents: string) => {
+    writeFileSync(join(parent, name), contents);
+    return join(parent, name);
+  };
+  const manifest = save("invalid.manifest", "not a manifest");
+  const network = loadNetwork(options.network, parent);
+  const consensus = ["insecure-mc://127.0.0.1:1/", "insecure-mc://127.0.0.1:1"];
+  const tls = {
+    url: "fog://localhost:8443",
+    tlsCertificate: save("chain.pem", `${issueRoot(createKey("root"))}`),
+    tlsKey: save("other.key", formatKey(createKey("root"))),
+  };
+  const saveManifest = (program: string, size = "64G") =>
+    save(
+      `${program}-${size}.manifest`,
+      `sgx = { enclave_size = "${size}", max_threads = 64, trusted_files = [{ sha256 = "${readSourceLock().bundles[program]?.sha256}" }] }`,
+    );
+  const gramine = {
+    enclaveMode: "gramine-direct",
+    ingestManifest: saveManifest("fog-ingest"),
+    viewManifest: saveManifest("fog-view"),
+    ledgerManifest: saveManifest("fog-ledger"),
+  };
+  await initSite({ ...options, ...gramine, dir: join(parent, "gramine") });
+  await initSite({ ...options, dir: join(parent, "edited") });
+  const edited = listSiteFiles(join(parent, "edited"));
+  const valid = parseConfig(read(edited.config), "fog.toml");
+
+  for (const [settings, flag] of [
+    [{ corsOrigins: ["https://*.example.org"] }, "--cors-origins"],
+    [{ corsOrigins: ["https://wallet.example", "*"] }, "--cors-origins"],
+    [{ archives: ["s3://"] }, "--archives"],
+    [{ archives: ["file://elsewhere/blocks"] }, "--archives"],
+    [{ database: "postgres://127.0.0.1:1/fog?sslmode=always" }, "--database"],
+    [tls, "--tls-certificate"],
+    [{ ...tls, tlsKey: parent }, "--tls-certificate"],
+    [{ ...gramine, ingestManifest: manifest }, "--ingest-manifest"],
+    [{ ...gramine, viewManifest: gramine.ledgerManifest }, "--view-manifest"],
+    [{ ...gramine, ledgerManifest: saveManifest("fog-ledger", "1M") }, "--ledger-manifest"],
+  ] as const) {
+    await expect(initSite({ ...options, ...settings })).rejects.toThrow(flag);
+    expect(existsSync(files.directory)).toBe(false);
+    writeFileSync(edited.config, formatConfig({ ...valid, ...settings }));
+    await expect(readStartupSettings(edited.directory)).rejects.toThrow(/fog\.toml.*line \d+/);
+    await expect(initSite({ ...options, ...settings, dir: edited.directory })).rejects.toThrow(
+      /fog\.toml.*line \d+/,
+    );
+  }
+  const repeated = save("repeated.json", formatNetwork({ ...network, consensus }));
+  await expect(initSite({ ...options, network: repeated })).rejects.toThrow(/once|twice|same/);
+  expect(existsSync(files.directory)).toBe(false);
+
+  await initSite(options);
+  await expect(initSite({ ...options, network: repeated })).rejects.toThrow("--network is not usable");
+  writeFileSync(files.network, read(repeated));
+  await expect(readStartupSettings(files.directory)).rejects.toThrow("is not usable");
+  await initSite(options);
+  await readStartupSettings(files.directory);
+});
+
+test.for(["~/", "file://", "../"] as const)(
+  "a path that starts with %s means the same as in a flag",
+  async (start) => {
+    const { parent, options, files } = await prepareSite();
+    const key = createKey("root");
+    const flags = {
+      ...options,
+      url: "fog://localhost:8443",
+      archives: [join(parent, "blocks")],
+      tlsCertificate: join(parent, "chain.pem"),
+      tlsKey: join(parent, "tls.key"),
+    };
+    writeFileSync(flags.tlsCertificate, `${issueRoot(key)}`);
+    writeFileSync(flags.tlsKey, formatKey(key));
+    const { listen, chain } = (await initSite(flags)).site;
+
+    const locations = {
+      "~/": `~/${relative(homedir(), parent)}`,
+      "file://": `file://${parent}`,
+      "../": "..",
+    };
+    const toml = read(files.config).replace('"network.json"', `"${options.network}"`);
+    writeFileSync(files.config, toml.replaceAll(parent, locations[start]));
+    expect((await initSite(flags)).site).toMatchObject({ listen, chain });
+  },
+);

@@ -14,9 +14,11 @@ import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { formatNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../../core/cli-error.ts";
 import type { DirectoryOptions } from "../directory-option.ts";
+import { checkStartup } from "../site/check-startup.ts";
 import { formatClientSecrets, readClientSecrets, requireSameSecrets } from "../site/client-secrets.ts";
-import { readSiteSettings, readToken } from "../site/read-settings.ts";
+import { readSiteSettings, readToken, rejectInConfig } from "../site/read-settings.ts";
 import { resolveConfig } from "../site/resolve-config.ts";
+import { resolvePath } from "../site/setting-paths.ts";
 import { exchangeFiles, nameFile } from "../site/shared-files.ts";
 import { formatConfig, parseConfig, SettingError, type SiteConfig } from "../site/site-config.ts";
 import { listSiteFiles, type SiteFiles } from "../site/site-files.ts";
@@ -60,7 +62,12 @@ async function checkSite(options: InitOptions, files: SiteFiles): Promise<string
   requireSameSettings(flags, site);
   if (clientSecretFile !== undefined) requireSameSecrets(clientSecretFile, files, site.clientSecrets);
   const isChanged = compareNetwork(network, site.network, files);
-  resolveConfig(parseConfig(readTextFile(files.config), files.config), network, files);
+  const config = parseConfig(readTextFile(files.config), files.config);
+  // The new description is checked instead of the stored one, so that it can replace an unusable one.
+  await checkStartup(resolveConfig(config, network, files), config.database).catch((error: unknown) => {
+    if (error instanceof SettingError && error.setting === "network") throw error;
+    rejectInConfig(error, files);
+  });
   createFiles([...planAuthority(files, options, false), ...planAttestation(network, options, files)]);
 
   const outcome = `${files.directory} is already set up. Its keys and configuration are unchanged.`;
@@ -82,7 +89,7 @@ async function createSite(options: InitOptions, files: SiteFiles): Promise<strin
     archives: options.archives ?? archives,
     clientSecretFile: options.clientSecretFile && nameFile(files, files.clientSecret),
   };
-  resolveConfig(config, network, files);
+  await checkStartup(resolveConfig(config, network, files), config.database);
 
   const isNew = isNewDirectory(files);
   const planned: NewFile[] = [
@@ -168,7 +175,7 @@ function compareNetwork(network: Network, name: string, files: SiteFiles): boole
     );
   }
   if (formatNetwork({ ...network, asOf: stored.asOf }) === formatNetwork(stored)) return false;
-  if (resolve(files.directory, name) === resolve(files.network)) return true;
+  if (resolvePath("network", name, files.directory) === resolve(files.network)) return true;
   throw new SettingError(
     "network",
     `differs from ${name}, which init cannot replace; copy the new description to ${files.network}, and set network = "network.json" in ${files.config}`,

@@ -4,7 +4,8 @@ import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { parseNetwork } from "@mobilecoin-ts/sdk/internal/network";
 import { CliError } from "../../../core/cli-error.ts";
 import type { DirectoryOptions } from "../directory-option.ts";
-import { parseToken, readSiteSettings, readToken } from "../site/read-settings.ts";
+import { checkStartup } from "../site/check-startup.ts";
+import { parseToken, readSiteSettings, readStartupSettings, readToken } from "../site/read-settings.ts";
 import { checkDatabaseUrl, resolveConfig } from "../site/resolve-config.ts";
 import { exchangeFiles, listSharedFiles, nameFile } from "../site/shared-files.ts";
 import { formatConfig, parseConfig, SettingError, type SiteConfig } from "../site/site-config.ts";
@@ -65,7 +66,7 @@ function findToken({ tokenFile }: JoinOptions): string {
 }
 
 async function checkHost(options: JoinOptions): Promise<string> {
-  requireSameSettings(options, await readSiteSettings(options.dir));
+  requireSameSettings(options, await readStartupSettings(options.dir));
   return `${options.dir} is already a host of this Fog. To add another host on this machine, pass a new directory with --dir.`;
 }
 
@@ -100,11 +101,9 @@ async function createHost(options: ResolvedOptions, files: SiteFiles, token: str
   const others = hosts.filter((host) => host !== replaced).map((host) => host.config);
   const config = { ...inherited, ...chooseAddresses(options, inherited, others) };
   const description = model.files[config.network];
-  resolveConfig(
-    config,
-    description === undefined ? loadNetwork(config.network, files.directory) : parseNetwork(description),
-    files,
-  );
+  const network =
+    description === undefined ? loadNetwork(config.network, files.directory) : parseNetwork(description);
+  await checkStartup(resolveConfig(config, network, files), config.database);
 
   const copies = listSharedFiles(files).flatMap((path) => {
     const contents = model.files[nameFile(files, path)];

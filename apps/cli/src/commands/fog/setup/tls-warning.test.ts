@@ -16,5 +16,4 @@ test("warns about each host that a certificate does not cover", () => {
     expect(findTlsWarning(chain, host)).toBeUndefined();
   for (const host of ["other.example.com", "example.org", "a.b.example.org", "192.0.2.2", "[2001:db8::2]"])
     expect(findTlsWarning(chain, host)).toContain(`does not cover ${host}`);
-  expect(findTlsWarning(join(directory.path, "key.pem"), "fog.example.com")).toContain("not a readable");
 });

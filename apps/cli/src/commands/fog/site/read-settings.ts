@@ -2,10 +2,11 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { CliError } from "../../../core/cli-error.ts";
+import { checkStartup } from "./check-startup.ts";
 import { readClientSecrets } from "./client-secrets.ts";
 import { resolveConfig } from "./resolve-config.ts";
 import { parseConfig, rejectInFile, SettingError } from "./site-config.ts";
-import { listSiteFiles } from "./site-files.ts";
+import { listSiteFiles, type SiteFiles } from "./site-files.ts";
 import { checkIdentity } from "./site-identity.ts";
 import { loadNetwork } from "./site-network.ts";
 import type { SiteSettings } from "./site-settings.ts";
@@ -36,6 +37,19 @@ export async function readSiteSettings(directory: string): Promise<SiteSettings>
     if (error instanceof SettingError) rejectInFile(error, toml, files.config);
     throw error;
   }
+}
+
+/** Reads a host's directory, and checks that `fog run` can use it. @throws the errors of `readSiteSettings` */
+export async function readStartupSettings(directory: string): Promise<SiteSettings> {
+  const site = await readSiteSettings(directory);
+  await checkStartup(site, site.database?.url).catch((error: unknown) => rejectInConfig(error, site.files));
+  return site;
+}
+
+/** Rethrows an error, and names the line of fog.toml if a setting is invalid. */
+export function rejectInConfig(error: unknown, { config }: SiteFiles): never {
+  if (error instanceof SettingError) rejectInFile(error, readTextFile(config), config);
+  throw error;
 }
 
 /** Reads the site's token. @throws CliError */

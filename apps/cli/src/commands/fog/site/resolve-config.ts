@@ -1,11 +1,13 @@
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { isAbsolute } from "node:path";
 import type { FogProgram } from "@mobilecoin-ts/fog-site/internal/planning";
 import type { Network } from "@mobilecoin-ts/sdk";
-import type { CorsPolicy } from "@mobilecoin-ts/service";
+import { type CorsPolicy, ServiceError } from "@mobilecoin-ts/service";
+import { normalizeOrigin } from "@mobilecoin-ts/service/http";
 import { parseConnectionString } from "@mobilecoin-ts/service/internal";
 import type { EnclaveOptions } from "../../../server/enclave-options.ts";
 import { formatAddress, isWildcard, parsePublicUrl, readAddresses } from "./addresses.ts";
+import { resolveLocation, resolvePath } from "./setting-paths.ts";
 import { type Setting, SettingError, type SiteConfig } from "./site-config.ts";
 import type { SiteFiles } from "./site-files.ts";
 import { isPublicNetwork } from "./site-network.ts";
@@ -56,7 +58,7 @@ export function resolveConfig(
 
 /** Returns the absolute path of a setting's file. @throws SettingError if it does not exist */
 export function findFile(setting: Setting, path: string, { directory }: SiteFiles): string {
-  const file = resolve(directory, path);
+  const file = resolvePath(setting, path, directory);
   if (existsSync(file)) return file;
   // A secret may have been pasted in place of its file's name.
   const name = /@|-----|[\da-f]{64}/i.test(path) ? "the file" : file;
@@ -110,11 +112,21 @@ function resolveTls({ url, tlsCertificate, tlsKey }: SiteConfig, files: SiteFile
 
 function resolveCors({ corsOrigins: origins = ["*"] }: SiteConfig): CorsPolicy {
   if (origins.length === 1 && origins[0] === "*") return { origins: "*" };
-  if (origins.every((origin) => URL.parse(origin)?.origin === origin)) return { origins };
+  if (origins.every(isOrigin)) return { origins };
   throw new SettingError(
     "corsOrigins",
-    'must list origins without a path or trailing slash, such as "https://wallet.example", or only "*"',
+    'must list origins without a wildcard, a path or a trailing slash, such as "https://wallet.example", or only "*"',
   );
+}
+
+/** Returns whether the public port accepts an origin, and compares requests with exactly this text. */
+function isOrigin(origin: string): boolean {
+  try {
+    return origin.includes("://") && normalizeOrigin(origin) === origin;
+  } catch (error) {
+    if (error instanceof ServiceError) return false;
+    throw error;
+  }
 }
 
 function resolveArchives(archives: readonly string[], { directory }: SiteFiles): string[] {
@@ -124,8 +136,9 @@ function resolveArchives(archives: readonly string[], { directory }: SiteFiles):
       "must list at least one block archive of this network, as a URL or a directory",
     );
   return archives.map((archive) => {
-    if (!archive.includes("://")) return resolve(directory, archive);
-    if (/^(https?|s3|file):/.test(archive) && URL.canParse(archive)) return archive;
+    const location = resolveLocation("archives", archive, directory);
+    if (isAbsolute(location)) return location;
+    if (/^(https?|s3):/.test(location) && URL.parse(location)?.host) return location;
     throw new SettingError("archives", "must list directories, or https, http, s3 or file URLs");
   });
 }

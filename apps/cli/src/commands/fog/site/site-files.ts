@@ -25,6 +25,8 @@ export function listSiteFiles(directory: string) {
     keys: within("keys"),
     firstStart: within("keys", "first-start"),
     seal: within("keys", "seal"),
+    /** The key with which simulated enclaves seal the ingress keys. */
+    sealRoot: within("keys", "seal", "seal-root"),
     ledger: within("data", "ledger"),
     watcher: within("data", "watcher"),
     database: within("data", "database"),

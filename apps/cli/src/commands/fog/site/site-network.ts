@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { mainnet, parseNetwork, testnet } from "@mobilecoin-ts/sdk/internal/network";
+import { resolvePath } from "./setting-paths.ts";
 import { SettingError } from "./site-config.ts";
 
 export const PRESETS: ReadonlyMap<string, Network> = new Map([
@@ -20,7 +20,7 @@ export function isPublicNetwork({ chainId }: Network): boolean {
 export function loadNetwork(name: string, directory: string): Network {
   const preset = PRESETS.get(name);
   if (preset !== undefined) return preset;
-  const file = resolve(directory, name);
+  const file = resolvePath("network", name, directory);
   if (existsSync(file)) return parseNetwork(readTextFile(file), { name: file });
   throw new SettingError(
     "network",
