@@ -1,6 +1,6 @@
 /** Checks the archiving metric against a real archiver. */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdtempDisposableSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
@@ -19,9 +19,9 @@ const psql = (url: string, ...statements: string[]) =>
   }).trim();
 
 /** Returns a function that checks a database as a role without privileges, and returns the metric. */
-function watch(url: string) {
+function watch(url: string, stallSeconds?: number) {
   const metrics = new MetricsRegistry();
-  const monitor = new ArchivingMonitor(silentLogger, metrics);
+  const monitor = new ArchivingMonitor(silentLogger, metrics, stallSeconds);
   return async () => {
     await using sql = connect({ url: url.replace("postgres@", "fog@") });
     await monitor.check(sql);
@@ -87,6 +87,36 @@ test.skipIf(!hasPostgres())("archiving fails from a failed attempt until a succe
   database.stop();
   expect(await read(), "during an outage").toBe(1);
 });
+
+test.skipIf(!hasPostgres()).for(["no file", "a segment"])(
+  "a command that never exits is reported, after the archiver has finished %s",
+  async (earlier) => {
+    using directory = mkdtempDisposableSync(join(tmpdir(), "wal-archiving-"));
+    chmodSync(directory.path, 0o755);
+    const blocker = join(directory.path, "hangs");
+    using database = startDatabase();
+    const { run, archiveWith } = database;
+    const command = `while [ -e ${blocker} ]; do sleep 0.1; done`;
+    const waitForArchiver = () =>
+      expect.poll(() => run("SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name ~ 'ready'")).toBe("0");
+    const read = watch(database.url, 0);
+    const readPatiently = watch(database.url, 3_600);
+    if (earlier === "a segment") {
+      archiveWith(command);
+      await waitForArchiver();
+    }
+    expect(await read(), "while idle").toBe(0);
+
+    writeFileSync(blocker, "");
+    archiveWith(command);
+    expect(await read()).toBe(1);
+    expect(await readPatiently(), "before the limit").toBe(0);
+    expect(run("SELECT failed_count FROM pg_stat_archiver")).toBe("0");
+
+    rmSync(blocker);
+    await expect.poll(read).toBe(0);
+  },
+);
 
 test.skipIf(!hasPostgres())("old failures do not count once a server no longer archives", async () => {
   // A server with its own directory stops cleanly, which keeps its statistics.

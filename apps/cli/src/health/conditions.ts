@@ -186,7 +186,7 @@ const DECLARATIONS = {
     severity: "warning",
     what: "WAL archiving is failing, so new data in the recovery database is not backed up",
     advice:
-      "read the archive command's error in PostgreSQL's log, and check that the backup storage is mounted, writable and not full",
+      "read the archive command's error in PostgreSQL's log, and check that the backup storage responds, and is mounted, writable and not full",
     sharedSubject: "database",
   },
   ReportsRunOut: {
