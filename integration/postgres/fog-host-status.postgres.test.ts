@@ -1,7 +1,8 @@
-/** Runs a Fog host with two token secrets, on a database whose WAL archiving fails and recovers. */
+/** Runs a Fog host with two token secrets, through frozen enclaves, failing WAL archiving and a database outage. */
 import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { prepareSite } from "../../apps/cli/src/commands/fog/testing/site-fixture.ts";
@@ -20,7 +21,16 @@ const OLD = "a1".repeat(32);
 const NEW = "b2".repeat(32);
 const UNKNOWN = "c3".repeat(32);
 
-test.skipIf(!hasPostgres())("a host accepts two secrets, and its status reports backups", async () => {
+/** Returns the process ids of the host that runs in a directory, of one of its parts, and of that part's enclave. */
+function findProcesses(directory: string, part: string) {
+  const findChild = (pid: number, pattern: string) =>
+    Number(execFileSync("pgrep", ["--parent", `${pid}`, "--full", pattern], { encoding: "utf8" }));
+  const host = findChild(process.pid, `fog run --dir ${directory}`);
+  const owner = findChild(host, `fog part ${part}`);
+  return { host, owner, enclave: findChild(owner, "[0-9a-f]{64}") };
+}
+
+test.skipIf(!hasPostgres())("a host accepts two secrets, and reports each failure", async () => {
   const [port = 0, listen, admin, peer] = await freePorts(4);
   using postgres = temporaryPostgres(undefined, { port, settings: ["fsync = off", "archive_mode = on"] });
   const { parent, options, files } = await prepareSite();
@@ -64,7 +74,10 @@ test.skipIf(!hasPostgres())("a host accepts two secrets, and its status reports 
     expect.poll(readStatus, { interval: 1_000 }).toMatchObject({ status });
   await waitForStatus(0);
   expect((await readStatus()).out).toMatch(/^note: the root key .* no backup has it.*No problem found/ms);
+  const readMetrics = async () => (await fetch(`http://127.0.0.1:${admin}/metrics`)).text();
+  expect(await readMetrics()).toMatch(/^fog_root_key_on_host\S* 1$/m);
   rmSync(files.rootKey);
+  expect(await readMetrics()).toMatch(/^fog_root_key_on_host\S* 0$/m);
   expect((await readStatus()).out).not.toContain("root key");
 
   // The running host keeps its secrets, so the file now selects only the tokens that the status sends.
@@ -94,4 +107,39 @@ test.skipIf(!hasPostgres())("a host accepts two secrets, and its status reports 
   expect((await fetch(`http://127.0.0.1:${listen}/health`)).status).toBe(200);
   archiveWith("true");
   await waitForStatus(0);
+
+  const request = async (path: string, method = "GET") =>
+    (await fetch(`http://127.0.0.1:${listen}${path}`, { method })).status;
+  await expect.poll(() => request("/health/users")).toBe(200);
+  expect(await request("/health/users", "HEAD")).toBe(200);
+
+  for (const part of process.platform === "linux" ? ["view", "ledger", "ingest"] : []) {
+    const { enclave } = findProcesses(options.dir, part);
+    process.kill(enclave, "SIGSTOP");
+    try {
+      await expect.poll(() => request("/health"), { interval: 500 }).toBe(503);
+      const { out } = await readStatus();
+      expect(out).toContain(`the ${part} part is not ready: its enclave does not respond`);
+      expect(out).not.toContain("waiting for: ingest");
+    } finally {
+      process.kill(enclave, "SIGCONT");
+    }
+    await expect.poll(() => request("/health")).toBe(200);
+  }
+  if (process.platform === "linux") {
+    // The time for which a host is suspended together with its enclave does not count as silence.
+    const { enclave, owner, host } = findProcesses(options.dir, "ledger");
+    for (const pid of [host, owner, enclave]) process.kill(pid, "SIGSTOP");
+    await setTimeout(8_000);
+    for (const pid of [owner, host]) process.kill(pid, "SIGCONT");
+    const status = await request("/health").finally(() => process.kill(enclave, "SIGCONT"));
+    expect(status).toBe(200);
+  }
+  expect(await readMetrics()).not.toMatch(/^fog_part_restarts\S* [1-9]/m);
+
+  postgres.stop();
+  await expect.poll(() => request("/health/users"), { interval: 1_000, timeout: 120_000 }).toBe(503);
+  expect(await request("/health")).toBe(200);
+  postgres.start();
+  await expect.poll(() => request("/health/users"), { interval: 1_000 }).toBe(200);
 });

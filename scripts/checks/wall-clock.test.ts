@@ -61,6 +61,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
 
   // Validity dates of certificates, collateral and tokens, and dates from other machines.
   "packages/fog/site/src/growth/host-maps.ts": 1,
+  "apps/cli/src/commands/fog/run/availability.ts": 1,
   "apps/cli/src/commands/fog/setup/certificates.ts": 4,
   "apps/cli/src/commands/fog/site/shared-files.ts": 1,
   "apps/cli/src/commands/fog/status/check-site.ts": 1,

@@ -23,6 +23,8 @@ export const COMPONENT_ACTIONS = {
   },
   stores:
     "find the failing store in the router's log, and check that it is running and ready at the address in --shard-uris",
+  enclave:
+    "wait, because a frozen enclave is stopped after a minute so that its server can restart; if that repeats, check the machine's memory and the kernel's log",
 } as const satisfies Record<ChainDependency, Advice>;
 
 /**

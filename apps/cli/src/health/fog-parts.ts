@@ -7,6 +7,8 @@ export const RESTARTS_METRIC = "fog_part_restarts";
 /** The number of restarts from which a part may be in a crash loop. */
 export const RESTART_LIMIT = 3;
 
+export const ROOT_KEY_METRIC = "fog_root_key_on_host";
+
 export const DAYS_UNTIL_FULL_METRIC = "fog_part_days_until_full";
 /** The forecast for maps that grow automatically. They can start nearly full, so their used share needs no warning. */
 export const DAYS_UNTIL_FULL = Query.select(DAYS_UNTIL_FULL_METRIC);

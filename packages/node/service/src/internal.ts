@@ -5,6 +5,7 @@ export {
   requireAdminToken,
 } from "./admin/admin-guard.ts";
 export {
+  blameEnclave,
   CHAIN_METRICS,
   type ChainDependency,
   type ChainRole,

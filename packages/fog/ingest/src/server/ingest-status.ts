@@ -1,5 +1,5 @@
 import type { LedgerHeight } from "@mobilecoin-ts/fog-blocks/internal";
-import { type ChainStatus, DependencyWatch } from "@mobilecoin-ts/service/internal";
+import { blameEnclave, type ChainStatus, DependencyWatch } from "@mobilecoin-ts/service/internal";
 import type { ServerState } from "./server-state.ts";
 
 /** The number of unscanned blocks up to which an active server has caught up. */
@@ -16,27 +16,31 @@ export class IngestStatus {
   awaitsTimestamp = false;
   readonly #state: State;
   readonly #ledger: Ledger;
+  readonly #isEnclaveSilent: () => boolean;
   #hasCaughtUp = false;
 
-  constructor(state: State, ledger: Ledger) {
+  constructor(state: State, ledger: Ledger, isEnclaveSilent = () => false) {
     this.#state = state;
     this.#ledger = ledger;
+    this.#isEnclaveSilent = isEnclaveSilent;
   }
 
   /** The server's position, or undefined while it is idle. */
   get chainStatus(): ChainStatus | undefined {
     const { isActive, nextBlock } = this.#state;
     if (!isActive) return undefined;
-    return {
+    const status = {
       servedBlocks: nextBlock,
       sourceBlocks: this.#ledger.sourceBlocks,
       waitingFor: this.#waitingFor,
       notReadyReason: this.notReadyReason,
     };
+    return this.#isEnclaveSilent() ? blameEnclave(status) : status;
   }
 
   /** The reason why the server is not ready. It also applies to an idle server, which must be able to replace another. */
   get notReadyReason(): string | undefined {
+    if (this.#isEnclaveSilent()) return "enclaveSilent";
     if (!this.#state.isReady) return "noOutstandingKey";
     return this.#hasCaughtUp ? undefined : this.#lag;
   }

@@ -26,6 +26,8 @@ export interface StartedTrustedHalf extends AsyncDisposable {
   readonly isKeyRejected: boolean;
   /** The enclave's measurement, if it is simulated. */
   readonly measurement: Measurement | undefined;
+  /** Returns whether the enclave has stopped responding. */
+  readonly isSilent: () => boolean;
 }
 
 /** Starts the enclave and waits for its attestation evidence. @throws EnclaveError; the signal's reason */
@@ -38,6 +40,7 @@ export async function startTrustedHalf(options: StartTrustedHalfOptions): Promis
       workers: options.enclaveWorkers ?? 0,
       capacity: options.userCapacity,
       ...(bundleFolder === undefined ? {} : { bundleFolder }),
+      stopsIfFrozen: true,
       onLog: (level, text) => logger[level]({ enclave: true }, text),
       onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
     }),
@@ -63,6 +66,7 @@ export async function startTrustedHalf(options: StartTrustedHalfOptions): Promis
     enclave,
     isKeyRejected,
     measurement: running.measurement,
+    isSilent: () => running.isSilent(),
     [Symbol.asyncDispose]: () => all.disposeAsync(),
   };
 }

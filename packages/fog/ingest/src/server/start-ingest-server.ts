@@ -57,6 +57,8 @@ export interface IngestServer extends AsyncDisposable {
   readonly isActive: boolean;
   /** @internal Whether the server cannot take over, because its ledger and the database belong to different chains. */
   readonly isOnWrongChain?: boolean;
+  /** @internal Whether the enclave has stopped responding. */
+  readonly isEnclaveSilent?: boolean;
   /** Activates the server, like the operator API's `Activate` call. @throws IngestError */
   activate(): Promise<void>;
   close(): Promise<void>;
@@ -87,7 +89,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
 
   const file = options.stateFile === undefined ? undefined : new StateFile(options.stateFile);
   let saved = file?.readOrPutAside(logger);
-  const { enclave, measurement, isKeyRejected } = parts.use(
+  const { enclave, measurement, isKeyRejected, isSilent } = parts.use(
     await startTrustedHalf({
       ...options,
       userCapacity,
@@ -124,7 +126,7 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   const backups = new Backups({ ...common, adminToken });
   const controller = new IngestController({ ...common, backups, publisher });
   const ledger = parts.use(new LedgerHeight(blocks, logger));
-  const status = new IngestStatus(state, ledger);
+  const status = new IngestStatus(state, ledger, isSilent);
   parts.use(reportChainStatus(registry, "fog-ingest", () => status.chainStatus));
 
   const shared = { logger, metrics: registry };
@@ -247,6 +249,9 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
     },
     get isOnWrongChain() {
       return standby.obstacle === "wrongChain";
+    },
+    get isEnclaveSilent() {
+      return isSilent();
     },
     activate: () => controller.activate(),
     close,

@@ -13,7 +13,12 @@ import {
   serviceMetrics,
   startServer,
 } from "@mobilecoin-ts/service";
-import { type ChainRole, type ChainStatus, reportChainStatus } from "@mobilecoin-ts/service/internal";
+import {
+  blameEnclave,
+  type ChainRole,
+  type ChainStatus,
+  reportChainStatus,
+} from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { ShardError } from "../error.ts";
 import type { ContentsSource } from "./held-contents.ts";
@@ -41,7 +46,7 @@ export interface ShardServerOptions extends RequestCheckOptions {
   readonly metrics: MetricsRegistry;
   /** Aborts startup while it is waiting for the enclave's first attestation evidence. */
   readonly signal?: AbortSignal;
-  /** Called if the enclave exits unexpectedly. The caller must then close the server. */
+  /** Called if the enclave exits unexpectedly, or is stopped because it is frozen. The caller must then close the server. */
   readonly onFatal: (error: unknown) => void;
 }
 
@@ -67,6 +72,8 @@ export interface ShardServer extends AsyncDisposable {
   readonly measurement: Measurement | undefined;
   /** Returns whether the server has caught up once and can answer queries. Health checks report the same status. */
   isReady(): boolean;
+  /** @internal Returns whether the enclave has stopped responding. */
+  isEnclaveSilent?(): boolean;
   /** @internal Returns the progress of a combined server, or undefined unless it is loading its maps. */
   readLoadingProgress?(): MapEntries | undefined;
   close(): Promise<void>;
@@ -77,6 +84,7 @@ type StartedEnclave = Parameters<typeof initEnclave>[0] &
   AsyncDisposable & {
     readonly calls: Pick<ShardEnclave, "clientAccept">;
     readonly measurement: Measurement | undefined;
+    isSilent(): boolean;
   };
 
 /** The definition of one kind of server. */
@@ -137,14 +145,18 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
   }
   const checks = requestChecks(options);
   let begun: Service | undefined;
-  const isReady = (): boolean => begun !== undefined && kind.isReady(begun);
+  // The enclave starts before the service.
+  const isReady = (): boolean => begun !== undefined && !enclave.isSilent() && kind.isReady(begun);
 
   await using parts = new AsyncDisposableStack();
   const { chain, waitApi, waitStatus = chain?.status } = kind;
   if (chain !== undefined) {
-    parts.use(
-      reportChainStatus(metrics, chain.role, () => (begun === undefined ? STARTING : chain.status(begun))),
-    );
+    const readStatus = (): ChainStatus | undefined => {
+      if (begun === undefined) return STARTING;
+      const status = chain.status(begun);
+      return status && enclave.isSilent() ? blameEnclave(status) : status;
+    };
+    parts.use(reportChainStatus(metrics, chain.role, readStatus));
   }
   const listener = await startServer({
     listen,
@@ -174,12 +186,13 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
   const stopListening = (): Promise<void> => listener.close({ graceMs: GRACE_MS });
   parts.defer(stopListening);
   const responderId = options.responderId ?? listener.uri.address;
-  const enclave = parts.use(
+  const enclave: Enclave = parts.use(
     await kind.program.start({
       ...startOptionsAt(site),
       // An undivided map stays in the enclave's main thread.
       workers: partitions === 1 ? 0 : partitions,
       capacity,
+      stopsIfFrozen: true,
       onLog: (level, text) => logger[level]({ enclave: true }, text),
       onExit: (reason) => onFatal(new Error(`the enclave exited: ${reason}`)),
     }),
@@ -206,6 +219,7 @@ export async function startShardServer<Enclave extends StartedEnclave, Service e
       responderId,
       measurement: enclave.measurement,
       isReady,
+      isEnclaveSilent: () => enclave.isSilent(),
       readLoadingProgress: () =>
         chain?.status(service)?.notReadyReason === "loading" ? chain.countEntries?.(service) : undefined,
       close,

@@ -82,10 +82,12 @@ export async function startIngestPart(
   return {
     readState() {
       const [problem] = keeper.problems;
+      const servers = [...keeper.slots.running.values()];
       return {
         isReady: keeper.isReady,
         detail: problem && `${problem.message}; ${problem.advice}`,
-        isOnWrongChain: [...keeper.slots.running.values()].some((server) => server.isOnWrongChain),
+        isEnclaveSilent: servers.some((server) => server.isEnclaveSilent),
+        isOnWrongChain: servers.some((server) => server.isOnWrongChain),
       };
     },
     readMetrics: () => keeper.readMetrics(),

@@ -54,7 +54,16 @@ export class HostParts extends MetricsRegistry implements AsyncDisposable {
   }
 
   readState(name: PartName): PartState {
-    return this.#parts.get(name)?.readState() ?? { isReady: false };
+    const state = this.#parts.get(name)?.readState() ?? { isReady: false };
+    if (!state.isEnclaveSilent) return state;
+    // A loading enclave can be silent for a long time, so its progress takes precedence.
+    return { ...state, isReady: false, detail: state.detail ?? "its enclave does not respond" };
+  }
+
+  /** Whether view and ledger are ready, and every enclave responds. */
+  get canServe(): boolean {
+    const isLoaded = this.readState("view").isReady && this.readState("ledger").isReady;
+    return isLoaded && !this.readState("ingest").isEnclaveSilent;
   }
 
   listStates(): PartState[] {

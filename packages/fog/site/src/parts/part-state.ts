@@ -7,6 +7,7 @@ export const partStateSchema = z.object({
   port: z.number().optional(),
   /** A description of the work or the problem that keeps the part from being ready. */
   detail: z.string().optional(),
+  isEnclaveSilent: z.boolean().optional(),
   isDatabaseUnreachable: z.boolean().optional(),
   /** Whether the ledger belongs to another chain than the network's nodes or the database. */
   isOnWrongChain: z.boolean().optional(),

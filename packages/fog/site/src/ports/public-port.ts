@@ -39,6 +39,8 @@ interface PublicPortOptions
   readonly clientSecrets: ClientSecrets | undefined;
   /** Returns whether a load balancer should send wallets here. */
   readonly isReady: () => boolean;
+  /** Returns whether users can sync and be paid, for outside monitors. It is called for every request, so it must be cheap. */
+  readonly isAvailable?: () => boolean;
 }
 
 /**
@@ -47,7 +49,7 @@ interface PublicPortOptions
  * @throws ServiceError `Listen`, `TlsFiles`
  */
 export async function startPublicPort(options: PublicPortOptions): Promise<AsyncDisposable> {
-  const { report, view, ledger, chainId, clientSecrets, isReady, ...server } = options;
+  const { report, view, ledger, chainId, clientSecrets, isReady, isAvailable, ...server } = options;
   const secret = clientSecrets && hexToBytes(clientSecrets[0]);
   const checks = requestChecks({ chainId, authenticator: createClientAuthenticator(clientSecrets) });
   const access = {
@@ -58,11 +60,17 @@ export async function startPublicPort(options: PublicPortOptions): Promise<Async
   await using parts = new AsyncDisposableStack();
   const relay = parts.use(new Relay());
   const health = async () => (isReady() ? textAnswer(200, "ready\n") : textAnswer(503, "not ready\n"));
+  const pages = new Map([["/health", health]]);
+  if (isAvailable !== undefined) {
+    pages.set("/health/users", async () =>
+      isAvailable() ? textAnswer(200, "available\n") : textAnswer(503, "unavailable\n"),
+    );
+  }
   const listener = await startServer({
     ...server,
     holdsRequests: true,
     isDraining: () => !isReady(),
-    pages: new Map([["/health", health]]),
+    pages,
     routes(router) {
       relay.add(router, ReportAPI.methods, report);
       for (const { methods } of VIEW_SERVICES) relay.add(router, methods, view);

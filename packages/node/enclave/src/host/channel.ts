@@ -11,6 +11,7 @@ import { resolveCommand } from "../gramine/resolve-command.ts";
 import { HOST_CHANNEL_FD, HOST_PORT_VARIABLE } from "../trusted/enclave-main.ts";
 import { PROCESS_LIMITS, THREAD_LIMITS } from "../young-generation.ts";
 import { FrameSocket } from "./frame-socket.ts";
+import { readCpuTime } from "./watchdog.ts";
 
 /** The connection timeout. A multi-gigabyte enclave is slow to load on SGX. */
 const CONNECT_TIMEOUT_MS = 300_000;
@@ -21,6 +22,8 @@ const STANDARD_ERROR_FD = 2;
 export interface EnclaveChannel {
   /** Sends the concatenation of `parts` as a frame. The caller must not use them afterwards. */
   send(parts: readonly Uint8Array[]): void;
+  /** Returns the CPU time of the enclave's process, if it has its own and the system reports it. */
+  readCpuTime?(): number | undefined;
   /** Stops the enclave and resolves when it has exited. */
   close(): Promise<void>;
 }
@@ -158,6 +161,7 @@ function childChannel(
   });
   return {
     send: (parts) => stream.send(parts),
+    readCpuTime: () => readCpuTime(child.pid),
     close: async () => {
       stream.close();
       child.kill("SIGKILL");

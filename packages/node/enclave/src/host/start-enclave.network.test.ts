@@ -1,7 +1,8 @@
 import { spawn } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { Worker } from "node:worker_threads";
 import {
@@ -11,7 +12,7 @@ import {
 } from "@mobilecoin-ts/attestation";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import fc from "fast-check";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { decodeFrame, encodeFrame, type Frame } from "../frame.ts";
 import { decodeFailure, startSettingsCodec } from "../settings.ts";
 import { type DemoMessage, demoEnclave } from "../testing/demo-declaration.ts";
@@ -22,6 +23,7 @@ import {
   type StartEnclaveOptions,
   startEnclave,
 } from "./start-enclave.ts";
+import { readCpuTime } from "./watchdog.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "enclave-"));
 const running: RunningEnclave<typeof demoEnclave>[] = [];
@@ -280,7 +282,7 @@ test.runIf(process.platform === "linux")("an enclave's process exits with its ho
       return false;
     }
   };
-  await new Promise((resolve) => setTimeout(resolve, 300));
+  await setTimeout(300);
   expect(isAlive()).toBe(true);
   process_.kill("SIGKILL");
   await expect.poll(isAlive).toBe(false);
@@ -363,5 +365,56 @@ describe("a hostile host", () => {
       "TooLarge",
     ]);
     await worker.terminate();
+  });
+});
+
+describe.runIf(process.platform === "linux")("a watched enclave", () => {
+  /** Starts an enclave whose checks run only when the test advances the timers. */
+  async function startWatched() {
+    vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+    onTestFinished(() => void vi.useRealTimers());
+    const onExit = vi.fn();
+    const enclave = await start({ mode: { kind: "process" }, stopsIfFrozen: true, onExit });
+    const pid = Number((await enclave.calls.environment(input(0))).word);
+    return { enclave, pid, onExit };
+  }
+
+  test("is stopped if it is frozen, but not while a call waits", async () => {
+    const { enclave, pid, onExit } = await startWatched();
+    const held = enclave.calls.hold(input(0, "long")).catch((error: unknown) => error);
+    for (let second = 0; second < 100; second++) {
+      vi.advanceTimersByTime(1_000);
+      await enclave.calls.echo(input(0));
+    }
+    expect(enclave.isSilent()).toBe(false);
+
+    process.kill(pid, "SIGSTOP");
+    vi.advanceTimersByTime(30_000);
+    expect(enclave.isSilent()).toBe(true);
+    expect(onExit).not.toHaveBeenCalled();
+    vi.advanceTimersByTime(60_000);
+    expect(onExit.mock.calls).toEqual([[expect.stringContaining("had not responded")]]);
+    expect(await held).toMatchObject({ code: "Ended" });
+    await expect.poll(() => existsSync(`/proc/${pid}`)).toBe(false);
+  });
+
+  test("keeps running while a long call gets little CPU time", async () => {
+    const { enclave, pid, onExit } = await startWatched();
+    const spinning = enclave.calls.spin(input(0)).catch((error: unknown) => error);
+    const computeFor = async (seconds: number) => {
+      for (let second = 0; second < seconds; second += 5) {
+        const before = readCpuTime(pid);
+        while (readCpuTime(pid) === before) await setTimeout(5);
+        vi.advanceTimersByTime(5_000);
+      }
+    };
+    await computeFor(55);
+    expect(enclave.isSilent()).toBe(false);
+    await computeFor(245);
+    expect(enclave.isSilent()).toBe(true);
+    expect(onExit).not.toHaveBeenCalled();
+
+    await enclave.close();
+    expect(await spinning).toMatchObject({ code: "Ended" });
   });
 });

@@ -14,6 +14,7 @@ import {
   workerChannel,
 } from "./channel.ts";
 import { loadOrCreateSealRoot } from "./seal-root.ts";
+import { CHECK_INTERVAL_MS, Watchdog } from "./watchdog.ts";
 
 const LOG_LEVELS: readonly LogLevel[] = ["debug", "info", "warn", "error"];
 
@@ -66,6 +67,8 @@ export interface StartEnclaveOptions {
   readonly debug?: boolean;
   /** The number of worker threads for the enclave's tasks. If 0, tasks run in the enclave's main thread. */
   readonly workers?: number;
+  /** Whether to probe the enclave every second, and to stop it if it is frozen, which `onExit` then reports. */
+  readonly stopsIfFrozen?: boolean;
   /** Called with each line that the enclave logs. */
   readonly onLog?: (level: LogLevel, text: string) => void;
   /** Called if the enclave exits without having been closed. */
@@ -87,6 +90,8 @@ export interface RunningEnclave<Declaration> extends AsyncDisposable {
    * simulated.
    */
   quote(): Promise<Uint8Array>;
+  /** Returns whether the enclave has stopped responding. It is always false without `stopsIfFrozen`. */
+  isSilent(): boolean;
   close(): Promise<void>;
 }
 
@@ -115,6 +120,7 @@ export async function startEnclave<const Calls extends AnyCalls>(
     calls: host.calls(),
     measurement,
     quote: () => host.quote(),
+    isSilent: () => host.watchdog.isSilent,
     close: () => host.close(),
     [Symbol.asyncDispose]: () => host.close(),
   };
@@ -129,6 +135,7 @@ function simulationOf(
 }
 
 class EnclaveHost<Calls extends AnyCalls> {
+  readonly watchdog = new Watchdog();
   readonly #declaration: EnclaveDeclaration<Calls>;
   readonly #options: StartEnclaveOptions;
   readonly #waiting = new Map<number, PendingCall>();
@@ -137,6 +144,7 @@ class EnclaveHost<Calls extends AnyCalls> {
   #ready: { readonly resolve: () => void; readonly reject: (error: EnclaveError) => void } | undefined;
   #ended: string | undefined;
   #closing = false;
+  #watching: NodeJS.Timeout | undefined;
   #next = 1;
 
   constructor(declaration: EnclaveDeclaration<Calls>, options: StartEnclaveOptions) {
@@ -163,6 +171,26 @@ class EnclaveHost<Calls extends AnyCalls> {
     } finally {
       clearTimeout(timer);
     }
+    if (this.#options.stopsIfFrozen && this.#ended === undefined) this.#watch();
+  }
+
+  #watch(): void {
+    let isProbing = false;
+    const check = (): void => {
+      const hasPendingCall = this.#waiting.size > Number(isProbing);
+      const reason = this.watchdog.check(hasPendingCall, this.#channel?.readCpuTime?.());
+      if (reason !== undefined) {
+        this.#end(reason);
+        void this.#channel?.close();
+      } else if (!isProbing) {
+        isProbing = true;
+        // Every program responds to this request in any state, and a failure is a response too.
+        void Promise.allSettled([this.quote()]).then(() => {
+          isProbing = false;
+        });
+      }
+    };
+    this.#watching = setInterval(check, CHECK_INTERVAL_MS).unref();
   }
 
   #open({ file }: EnclaveBundle): EnclaveChannel | Promise<EnclaveChannel> {
@@ -280,6 +308,7 @@ class EnclaveHost<Calls extends AnyCalls> {
       void this.#channel?.close();
       return;
     }
+    this.watchdog.recordResponse();
     const waiting = this.#waiting.get(frame.id);
     this.#options.observe?.("out", waiting?.name ?? frame.name, frame.payload.slice());
     switch (frame.kind) {
@@ -304,6 +333,7 @@ class EnclaveHost<Calls extends AnyCalls> {
   #end(reason: string): void {
     if (this.#ended !== undefined) return;
     this.#ended = reason;
+    clearInterval(this.#watching);
     this.#ready?.reject(this.#startFailed(reason));
     for (const { reject } of this.#waiting.values()) {
       reject(new EnclaveError("Ended", `the enclave exited during the call: ${reason}`));

@@ -24,6 +24,8 @@ export const demoEnclave = defineEnclave({
     /** Returns after `release` is called with the same word. */
     hold: demoCall,
     release: demoCall,
+    /** Occupies the main thread forever. */
+    spin: demoCall,
     /** Returns 8192 bytes, which is twice the output limit. */
     flood: demoCall,
     /** Fails with a code and data. */

@@ -38,6 +38,9 @@ enclaveMain({
         held.get(input.word)?.();
         return input;
       },
+      spin: () => {
+        for (;;) performance.now();
+      },
       flood: () => withBytes(new Uint8Array(8192)),
       refuse: () => {
         throw new DemoError("not on this day");

@@ -26,7 +26,8 @@ export type ChainDependency =
   | "watcher"
   | "database"
   | "ingest"
-  | "stores";
+  | "stores"
+  | "enclave";
 
 /** A server's position on the chain. All heights are block counts. */
 export interface ChainStatus {
@@ -42,6 +43,11 @@ export interface ChainStatus {
   readonly waitingFor?: ChainDependency | undefined;
   /** A stable camelCase code, such as `firstSync`, or undefined if the server is ready. */
   readonly notReadyReason?: string | undefined;
+}
+
+/** Returns the status of a server whose enclave does not respond, and whose other facts may therefore be outdated. */
+export function blameEnclave(status: ChainStatus): ChainStatus {
+  return { ...status, waitingFor: "enclave", notReadyReason: status.notReadyReason ?? "enclaveSilent" };
 }
 
 /** The metric for each fact. Each has the label `role`, and is absent while its fact is undefined. */

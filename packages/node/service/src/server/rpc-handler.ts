@@ -124,7 +124,8 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     const path = request.url?.split("?", 1)[0] ?? "";
     const handler = handlers.get(isGrpc ? path : withoutGatewayPrefix(path));
     const isGateway = isGatewayCall(request);
-    const page = request.method === "GET" ? pages.get(path) : undefined;
+    // Many uptime monitors send HEAD.
+    const page = request.method === "GET" || request.method === "HEAD" ? pages.get(path) : undefined;
     if (page !== undefined) {
       page().then(
         (reply) => sendAnswer(response, reply),

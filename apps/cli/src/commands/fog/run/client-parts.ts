@@ -77,6 +77,7 @@ function keepServer({ resources }: PartContext, expectedEntries: number, server:
       const progress = server.readLoadingProgress?.();
       return {
         isReady: server.isReady(),
+        isEnclaveSilent: server.isEnclaveSilent?.(),
         port: server.uri.port,
         detail: progress && describeLoading(progress, expectedEntries),
       };

@@ -1,4 +1,4 @@
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { startPublicPort } from "@mobilecoin-ts/fog-site/internal";
 import { HostHealth, HostMaps, HostParts } from "@mobilecoin-ts/fog-site/internal/host";
@@ -15,11 +15,13 @@ import {
 } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../../core/cli-error.ts";
+import { ROOT_KEY_METRIC } from "../../../health/fog-parts.ts";
 import { printLine, type Terminal } from "../../../terminal/terminal.ts";
 import { countOutputs } from "../site/count-outputs.ts";
 import { measureMemory, readMapCosts } from "../site/map-costs.ts";
 import { readStartupSettings } from "../site/read-settings.ts";
 import { updateWalletDescription } from "../site/wallet-description.ts";
+import { Availability, watchAvailability } from "./availability.ts";
 import { describeIngestEnclave } from "./enclave-upgrade.ts";
 import { launchPart } from "./launch-part.ts";
 import { printReloads, waitForParts } from "./print-progress.ts";
@@ -36,6 +38,14 @@ export async function runSite(directory: string, level: string, terminal: Termin
   const site = await readStartupSettings(directory);
   const logger = createLogger({ name: "mc_fog", level });
   const parts = new HostParts(logger);
+  // A trial on the embedded database has no users to protect.
+  if (site.database !== undefined) {
+    parts.gauge({
+      name: ROOT_KEY_METRIC,
+      help: "1 if the root key is in this host's directory, or else 0.",
+      collect: (gauge) => gauge.set(Number(existsSync(site.files.rootKey))),
+    });
+  }
   mkdirSync(dirname(site.files.ledger), { recursive: true });
   using _resources = watchResources({ paths: [site.files.keys, site.files.ledger], logger, metrics: parts });
   await gracefulRun(
@@ -58,8 +68,8 @@ export async function runSite(directory: string, level: string, terminal: Termin
 async function startHost(run: Run): Promise<void> {
   const { site, parts, keep, print, logger, signal } = run;
   const { files, admin, url } = site;
-  const isLoaded = () => parts.readState("view").isReady && parts.readState("ledger").isReady;
-  const health = new HostHealth(isLoaded);
+  const health = new HostHealth(() => parts.canServe);
+  const availability = new Availability();
   let maps: HostMaps | undefined;
   // The admin port opens first, so that a second run in this directory fails before it opens any data.
   const adminServer = startAdminServer(
@@ -80,7 +90,7 @@ async function startHost(run: Run): Promise<void> {
             daysUntilReload === undefined ? [] : { part, days: Math.ceil(daysUntilReload) },
           ),
       }),
-      status: () => (isLoaded() ? "SERVING" : "NOT_SERVING"),
+      status: () => (parts.canServe ? "SERVING" : "NOT_SERVING"),
       metrics: parts,
       logger,
     },
@@ -118,6 +128,7 @@ async function startHost(run: Run): Promise<void> {
     view: () => parts.readState("view").port,
     ledger: () => parts.readState("ledger").port,
     isReady: () => health.report.serving,
+    isAvailable: () => availability.isAvailable,
     logger,
   });
   keep(
@@ -130,6 +141,7 @@ async function startHost(run: Run): Promise<void> {
   parts.start("chain", (log) => launchPart("chain", settings, log));
   await waitForParts(run, ["chain"], "Syncing the ledger");
   startServers(run, settings, health, maps, database);
+  keep(watchAvailability(availability, { parts, health, database, logger }));
   await waitForParts(run, SERVERS, "Starting the servers");
   print(
     `Fog is ready at ${url}, and ${files.wallets} describes it to wallets. Check it with fog status (Ctrl-C to stop).`,

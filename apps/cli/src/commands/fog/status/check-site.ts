@@ -1,5 +1,4 @@
 /** Combines doctor's checks of a host and of its public URL. A positive answer always rests on a real request. */
-import { existsSync } from "node:fs";
 import { isFit, type KeyStatus } from "@mobilecoin-ts/fog-site/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { MAX_LAG } from "../../../health/conditions.ts";
@@ -21,6 +20,7 @@ import { checkFailover } from "./check-failover.ts";
 import { checkHost, type HostResult, THIS_HOST } from "./check-host.ts";
 import { checkImpairments, postponeRestore, qualifyAnswer } from "./check-impairments.ts";
 import { listExpiries, listUsage } from "./check-limits.ts";
+import { checkRootKey } from "./check-root-key.ts";
 import { readReferenceClocks } from "./read-clocks.ts";
 import type { Answer, SiteStatus } from "./site-status.ts";
 
@@ -95,6 +95,8 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
   // If this host is not serving, its own findings have the cause, which every failed request would only repeat.
   if (host.isServing) findings.merge(wallet, (finding) => advise({ ...finding, about: site.url }));
   const failover = checkFailover(findings, host, site.database === undefined);
+  const isPractice = site.database === undefined || site.url.startsWith("insecure-");
+  const notes = checkRootKey(findings, site.files.rootKey, isPractice);
   const syncAnswer = qualifyAnswer(sync, impaired);
   findings.redact((message) => check.secrets?.hide(message) ?? message);
   const status: SiteStatus = {
@@ -113,16 +115,9 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
     usage: listUsage(samples),
     reloads: host.reloads ?? [],
     findings: findings.toReport().findings,
-    notes: listNotes(site),
+    notes,
   };
   return { status, isTokenRejected: wallet.all.some(({ what }) => what.includes(TOKEN_REJECTED)) };
-}
-
-function listNotes({ files: { rootKey } }: SiteSettings): string[] {
-  if (!existsSync(rootKey)) return [];
-  return [
-    `the root key is on this host, and no backup has it; move ${rootKey} to offline storage, because mobilecoin fog renew needs it every year`,
-  ];
 }
 
 /** Returns the network's height, which a host whose ledger sync has stopped does not know. */
