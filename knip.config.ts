@@ -29,6 +29,7 @@ const config: KnipConfig = {
     "pgbouncer",
     "prlimit",
     "prometheus",
+    "prometheus-alertmanager",
     "promtool",
     "skopeo",
     "ssh-keygen",

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Configures Debian's Prometheus and Alertmanager on one of two Fog machines. Restart both afterwards.
 # They serve only loopback, and each machine sends its own notifications. See docs/operators/fog-go-live.md.
+# If HEARTBEAT_WEBHOOK is set, it receives a request every minute or two while alerts can be sent.
 set -eu
 umask 022
 : "${FIRST:?}" "${SECOND:?}" "${ALERT_WEBHOOK:?}"
@@ -9,8 +10,8 @@ prometheus=/etc/prometheus/prometheus.yml
 alertmanager=/etc/prometheus/alertmanager.yml
 
 # A webhook's URL usually contains a secret, so no message repeats it.
-case $ALERT_WEBHOOK in *[[:space:][:cntrl:]]*)
-  echo "configure-alerts.sh: ALERT_WEBHOOK must be a URL without spaces or line breaks" >&2
+case $ALERT_WEBHOOK${HEARTBEAT_WEBHOOK:-} in *[[:space:][:cntrl:]]*)
+  echo "configure-alerts.sh: ALERT_WEBHOOK and HEARTBEAT_WEBHOOK must be URLs without spaces or line breaks" >&2
   exit 1
   ;;
 esac
@@ -19,21 +20,25 @@ esac
 trap 'rm -f "$prometheus.new" "$alertmanager.new"' EXIT
 install -m 640 -g prometheus /dev/null "$alertmanager.new"
 # In YAML's single quotes, only the quote itself is special.
-cat >"$alertmanager.new" <<END
-route:
-  receiver: operator
-  group_by: [alertname]
+quote() { printf "'%s'" "$(printf %s "$1" | sed "s/'/''/g")"; }
+heartbeat=
+[ -z "${HEARTBEAT_WEBHOOK:-}" ] || heartbeat="{ url: $(quote "$HEARTBEAT_WEBHOOK"), send_resolved: false }"
+cat "$deploy/fog/alertmanager.yaml" - >"$alertmanager.new" <<END
+
 receivers:
   - name: operator
     webhook_configs:
-      - url: '$(printf %s "$ALERT_WEBHOOK" | sed "s/'/''/g")'
+      - url: $(quote "$ALERT_WEBHOOK")
+  - name: heartbeat
+    webhook_configs: [$heartbeat]
+  - name: nobody
 END
 amtool check-config "$alertmanager.new" >/dev/null 2>&1 || {
-  echo "configure-alerts.sh: amtool did not accept the configuration: check that it is installed, and that ALERT_WEBHOOK is an HTTP or HTTPS URL" >&2
+  echo "configure-alerts.sh: amtool did not accept the configuration: check that it is installed, and that each webhook is an HTTP or HTTPS URL" >&2
   exit 1
 }
 
-install -m 644 "$deploy/monitoring/alerts.yaml" /etc/prometheus/
+install -m 644 "$deploy/monitoring/alerts.yaml" "$deploy/fog/paging-rules.yaml" /etc/prometheus/
 envsubst <"$deploy/fog/prometheus.yaml" >"$prometheus.new"
 promtool check config "$prometheus.new"
 

@@ -5,6 +5,7 @@ global:
   evaluation_interval: 15s
 rule_files:
   - alerts.yaml
+  - paging-rules.yaml
 alerting:
   alertmanagers:
     - static_configs:
@@ -13,3 +14,6 @@ scrape_configs:
   - job_name: fog
     static_configs:
       - targets: ["${FIRST}:8801", "${SECOND}:8801"]
+  - job_name: alertmanager
+    static_configs:
+      - targets: ["127.0.0.1:9093"]

@@ -119,7 +119,31 @@ report server and then ingest. If you run an overseer, confirm with \`GET /statu
 backup storage is mounted and not full, and [run the job manually](fog-backup.md#archive-continuously) to see the error. After a successful
 manual run, the alert can take about an hour to clear.
 
-After [Go live](fog-go-live.md), each machine has its own Alertmanager, so you may receive the same alert from both.
+## Notifications
+
+After [Go live](fog-go-live.md), an alert [mutes those that follow from it](../../deploy/fog/alertmanager.yaml), so each cause sends one notification.
+Each machine has its own Alertmanager, because either can be lost. If both are running, both send that notification, with the same \`groupKey\`, by
+which your pager can merge them.
+
+| Outage | Notification |
+|---|---|
+| The database is down, or its machine is lost. | [\`RecoveryDatabaseIsUnreachable\`](#recoverydatabaseisunreachable) |
+| The machine without the database is lost. | [\`NoIngestBackup\`](#noingestbackup) |
+| The backup storage fails or hangs. | [\`RecoveryDatabaseArchivingFails\`](#recoverydatabasearchivingfails) |
+| The network's archives are stalled. | [\`LedgerSyncIsStalled\`](alerts.md#ledgersyncisstalled) |
+| An enclave freezes. | None if its [restart](monitoring.md#fog-hosts) is quick. Otherwise, the alert for that part's lag, such as [\`ViewIsStuck\`](#viewisstuck). |
+
+An alert that can be a symptom waits up to two minutes longer for its cause. \`FogBackupFailed\` and \`RecoveryDatabaseConnectionsAreLost\` wait 20 minutes.
+
+## Heartbeat
+
+If Prometheus, Alertmanager or your webhook is broken, no alert can tell you so. To notice that, create a check at a heartbeat service, which notifies
+you when requests *stop* arriving, and allow it five minutes. Set \`fog_heartbeat_webhook\` in the inventory to its URL, and
+[run the playbook again](fog-go-live.md#run-the-playbook-again). To watch each machine separately, set a different URL under each of the inventory's hosts.
+
+Each machine then posts the \`Heartbeat\` alert to that URL every minute or two. It pauses for 15 minutes whenever a notification cannot be delivered, so a
+broken webhook is noticed at the first alert that it loses. If the heartbeat stops, read \`journalctl --unit prometheus --unit prometheus-alertmanager\`.
+Without the setting, the heartbeat is sent nowhere.
 
 ## Alerts
 `;

@@ -359,6 +359,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} can enlarge its maps for only about {{ $value }} more days"
           runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#foghostcannotgrow"
+      - alert: RootKeyIsOnHost
+        expr: fog_root_key_on_host == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has the Fog's root key, which no backup includes"
+          runbook_url: "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}/fog-alerts.md#rootkeyisonhost"
       - alert: FogStoreIsFull
         expr: (fog_view_gauge{op="loading_has_stopped"} == 1) or (fog_ledger_gauge{op="loading_has_stopped"} == 1) or label_replace(max without (op) (fog_ledger_gauge{op="output_loading_has_stopped"}) == 1, "map", "outputs", "", "")
         for: 1m

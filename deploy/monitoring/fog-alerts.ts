@@ -2,7 +2,7 @@ import { readAdvice } from "../../apps/cli/src/health/advice.ts";
 import { INSTANCE, NETWORK, selectGauge } from "../../apps/cli/src/health/chain-queries.ts";
 import { RANGE_RESERVE, REPORT_RESERVE } from "../../apps/cli/src/health/conditions.ts";
 import { FAULTS, NEARLY_FULL_MAP_SHARE } from "../../apps/cli/src/health/faults.ts";
-import { DAYS_UNTIL_FULL_METRIC, PARTS } from "../../apps/cli/src/health/fog-parts.ts";
+import { DAYS_UNTIL_FULL_METRIC, PARTS, ROOT_KEY_METRIC } from "../../apps/cli/src/health/fog-parts.ts";
 import {
   ACTIVE_HOLDERS,
   HOLDER_COUNTS,
@@ -99,7 +99,7 @@ export const fogAlerts: AlertGroup = {
       ...declareAlert("NoIngestBackup"),
       details: TAKEOVER_REASONS,
       fogHostTodo:
-        "First make sure that your public URL leads to a surviving host, and do not restart the host that is scanning. Start or [replace](fog-recovery.md#replace-one-host) the missing host, or [add a second](fog-quick-start.md#add-a-second-host).",
+        "First make sure that your public URL leads to a surviving host, and do not restart the host that is scanning. Start the missing host. If its machine is lost, [rebuild it with the playbook](fog-recovery.md#rebuild-with-the-playbook) or, if you installed it by hand, [replace the host](fog-recovery.md#replace-one-host). If there is only one host, [add a second](fog-quick-start.md#add-a-second-host).",
       todo: `Do not restart or update a key's only holder, because the key could be lost. The summary lists each responding server's reason. If it lists only the \`active\` one, start the server that is down, or [add a backup](deployment-fog.md#add-a-backup) immediately.\n\n${OBSTACLE_TABLE}`,
       example: {
         [ingest("mode_is_idle", ',instance="b"')]: "1x30",
@@ -132,7 +132,7 @@ export const fogAlerts: AlertGroup = {
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use the recovery database",
       fogHostTodo:
-        "Your users can neither send nor receive payments. [Check the database](fog-recovery.md#check-the-database). Only if it is permanently lost, [promote a standby](fog-recovery.md#promote-a-standby) or [load a backup](fog-recovery.md#restore-the-database).",
+        "Your users can neither send nor receive payments. [Check the database](fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](fog-recovery.md#promote-a-standby) or [load a backup](fog-recovery.md#restore-the-database).",
       todo: "The log has the [reason](postgresql.md#troubleshooting). Start PostgreSQL, or [fail over](deployment-fog.md#fail-over-the-database). Only if every copy is permanently lost, [restore a backup](deployment-fog.md#restore). Your users cannot be paid until the servers reconnect, which is automatic.",
       example: { 'fog_recovery_db_reachable{instance="a"}': "0x30" },
     },
@@ -185,7 +185,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("RecoveryDatabaseArchivingFails"),
-      todo: "Fog still works, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](fog-backup.md#archive-continuously) is mounted, writable and not full. PostgreSQL retries every minute, and the alert clears with the first success. It relies on `pg_stat_archiver`, which does not record a command that hangs, is killed or is not found, so also keep the scheduled backup check.",
+      todo: "Fog still works, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](fog-backup.md#archive-continuously) responds, and is mounted, writable and not full. If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success.",
       example: {
         'fog_recovery_db_archiving_failing{instance="a",part="ingest"}': "1x30",
         'fog_recovery_db_archiving_failing{instance="a",part="view"}': "1x30",
@@ -299,6 +299,17 @@ export const fogAlerts: AlertGroup = {
       todo: "A host of `mobilecoin fog` is approaching the [limit of its memory or of a manifest](fog-configuration.md#memory), at which its wallets can no longer sync. Add memory or sign a larger manifest, and [restart the hosts](fog-maintenance.md#restart-a-host) one at a time. Near the [output limit](fog-sizing.md#oblivious-outputs), [move to the separate servers](deployment-fog.md#move-from-fog-run).",
       example: { [`${DAYS_UNTIL_FULL_METRIC}{instance="h",part="ledger"}`]: "29x30" },
       counterexample: { [`${DAYS_UNTIL_FULL_METRIC}{instance="h",part="ledger"}`]: "30x30" },
+    },
+    {
+      name: "RootKeyIsOnHost",
+      when: `${ROOT_KEY_METRIC} == 1`,
+      // A renewal may need the key briefly.
+      lasting: "30m",
+      severity: "warning",
+      summary: "{{ $labels.instance }} has the Fog's root key, which no backup includes",
+      todo: "Anyone who steals the key can impersonate your Fog. If the machine is lost with the only copy, every user needs a new address within a year. [Secure the keys](fog-go-live.md#secure-the-keys), so that `certificates/root.key` is no longer in the host's directory. A [renewal](fog-maintenance.md#renew-the-report-certificate) can read the key from a drive.",
+      example: { [`${ROOT_KEY_METRIC}{instance="h"}`]: "1x40" },
+      counterexample: { [`${ROOT_KEY_METRIC}{instance="h"}`]: "0x5 1x20 0x15" },
     },
     {
       name: "FogStoreIsFull",

@@ -3,6 +3,9 @@ import { formatSelection } from "../../apps/cli/src/health/query.ts";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
+const CHANGE_ARCHIVES =
+  "Run `mobilecoin fog status`, and check that the host can reach the network's nodes and archives. To use other archives, set `archives` in each host's `fog.toml`. Then change `fog_archives` and [run the playbook again](fog-go-live.md#run-the-playbook-again) or, if you installed Fog by hand, [restart the hosts](fog-maintenance.md#restart-a-host).";
+
 export const archiveAlerts: AlertGroup = {
   name: "archives",
   title: "Distribution and watcher",
@@ -14,6 +17,7 @@ export const archiveAlerts: AlertGroup = {
       severity: "critical",
       summary:
         "{{ $labels.instance }} cannot follow the ledger ({{ $labels.cause }}), so it misses new blocks",
+      fogHostTodo: CHANGE_ARCHIVES,
       todo: "The log names the peers or archives. See [A ledger copy is stalled](archives.md#a-ledger-copy-is-stalled).",
       example: { 'ledger_sync_stalled{instance="s",cause="noQuorum"}': "1x30" },
     },
@@ -51,6 +55,7 @@ export const archiveAlerts: AlertGroup = {
     },
     {
       ...declareAlert("WatcherReadsNoArchive"),
+      fogHostTodo: CHANGE_ARCHIVES,
       todo: "Check the watcher's log, network and credentials. Fog servers that use it wait at the next block.",
       example: {
         'watcher_peer_gauge{op="is_readable",instance="w",remote_responder_id="https://one/"}': "0x30",

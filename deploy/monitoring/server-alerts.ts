@@ -30,7 +30,7 @@ export const serverAlerts: AlertGroup = {
       summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus",
       details: "{{ with $labels.part }} for its {{ . }} part, which is down or keeps restarting{{ end }}",
       fogHostTodo:
-        "A `part` label names the [failing part](monitoring.md#fog-hosts). If the machine or disk is lost, [replace the host](fog-recovery.md#replace-one-host), or [recover from the loss of every host](fog-recovery.md#recover-from-the-loss-of-every-host).",
+        "A `part` label names the [failing part](monitoring.md#fog-hosts). If a machine is lost and you used the playbook, [rebuild it](fog-recovery.md#rebuild-with-the-playbook), or if it ran the database, [continue on the second machine](fog-recovery.md#continue-on-the-second-machine). If you installed it by hand, [replace the host](fog-recovery.md#replace-one-host), or [recover from the loss of every host](fog-recovery.md#recover-from-the-loss-of-every-host).",
       todo: "If a **validator has lost its disk or its machine**, do not just start it, because it could contradict its lost votes. Follow [Restore a node](restarts.md#restore-a-node). For other lost data, see the [emergency tasks](README.md#emergency).\n\nIf the data is intact, run `mobilecoin doctor` with the admin port on the server's machine. Restart a stopped or frozen process after checking its log, memory and disk. If it responds, check the scrape address and the firewall. An ingest server [does not raise this alert](monitoring.md#ingest-failover) while another is active with its key.",
       example: { 'up{job="consensus",instance="a"}': "0x30", ...listPod("b", "1x5 stale", "1x5 0x30") },
       exampleLabels: ['instance="a"', 'instance="b"'],

@@ -37,6 +37,8 @@ describe.runIf(process.platform === "linux")("configure-alerts.sh", () => {
     expect(configure(machine, url).status).toBe(0);
     expect(parse(machine.read(CONFIGURATION)).receivers).toEqual([
       { name: "operator", webhook_configs: [{ url }] },
+      { name: "heartbeat", webhook_configs: [] },
+      { name: "nobody" },
     ]);
     expect(statSync(machine.locate(CONFIGURATION)).mode & 0o777).toBe(0o640);
 

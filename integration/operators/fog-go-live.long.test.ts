@@ -97,6 +97,7 @@ test.skipIf(!isInstalled("promtool"))("Prometheus accepts the configuration and 
   const file = join(directory.path, "prometheus.yml");
   writeFileSync(file, render("prometheus.yaml"));
   cpSync(join(DEPLOY, "monitoring/alerts.yaml"), join(directory.path, "alerts.yaml"));
+  cpSync(join(DEPLOY, "fog/paging-rules.yaml"), join(directory.path, "paging-rules.yaml"));
   expect(execFileSync("promtool", ["check", "config", file], { encoding: "utf8" })).toMatch(
     /\d+ rules found/,
   );

@@ -27,6 +27,7 @@ const PROBES = {
   Kubernetes: probePath("kubectl", "etcd", "kube-apiserver", "kube-controller-manager"),
   Gramine: probePath("gramine-direct", "gramine-manifest"),
   Prometheus: probePath("prometheus", "promtool"),
+  Alertmanager: probePath("prometheus-alertmanager", "amtool"),
   PgBouncer: probePath("pgbouncer"),
   pgBackRest: probePath("pgbackrest", "pg_createcluster"),
   HAProxy: probePath("haproxy"),
@@ -60,7 +61,7 @@ export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
   unit: ["OpenSSL"],
   slow: ["OpenSSL", "lmdb-utils", "ansible-lint"],
   upstream: [],
-  network: ["Helm 4", "Prometheus", "nginx", "OpenSSL", "user namespaces"],
+  network: ["Helm 4", "Prometheus", "Alertmanager", "nginx", "OpenSSL", "user namespaces"],
   postgres: ["PostgreSQL", "PgBouncer", "OpenSSL"],
   browser: ["Chromium"],
   long: [
