@@ -91,6 +91,9 @@ test("tar and sha256sum read an archive, and its list still applies after repack
   rmSync(join(directory.path, "token"));
   expect(() => parseArchive(run("tar -cf - ."), "host.tar")).toThrow('"./token" is missing');
 
+  // A repacked backup of release 0.11 has the lock file, but no list.
+  expect(isAccepted(run("tar --exclude SHA256SUMS -cf - ."))).toBe(true);
+
   // A host's directory has no lock file, and may have an unrelated list.
   rmSync(join(directory.path, LOCK));
   expect(isAccepted(run("tar -cf - ."))).toBe(true);

@@ -34,11 +34,12 @@ test("a backup has every file that fog.toml names, and GNU tar can read it", asy
 
 test("a backup has only the listed files, and names the others", async () => {
   const { files, backup, parent } = await prepareHost();
-  const own = ["keys/server-0.enclave", "keys/server-0.bak", "keys/server-12.bak.2", "keys/seal/seal-root"];
+  const own = ["keys/server-0.enclave", "keys/server-0.bak", "keys/server-12.bak.20", "keys/seal/seal-root"];
   const unknown = [
     "notes.txt",
     "keys/server-0.old",
     "keys/old-server-0",
+    "keys/server-0.enclave.bak",
     "keys/seal/copy",
     "certificates/root.key.gz",
   ];
