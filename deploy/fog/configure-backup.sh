@@ -7,9 +7,10 @@ command -v pgbackrest >/dev/null || {
   exit 1
 }
 
-# The guide quotes the remaining commands.
+# ARCHIVE_WRITER replaces pgbackrest in each command that writes to the archive. The guide quotes the remaining commands.
 show() { psql --no-psqlrc --no-align --tuples-only --command "SHOW $1"; }
 pgbackrest=$(command -v pgbackrest)
+writer=${ARCHIVE_WRITER:-$pgbackrest}
 data=$(show data_directory)
 config=$(show config_file)
 
@@ -23,8 +24,10 @@ CLUSTER=$(echo "$config" | awk -F / '{ print $(NF-2) "-" $(NF-1) }')
 END
 . /mnt/fog-backup/cluster.env
 
+# The type cifs works on any filesystem. The default type creates links, which many SMB shares lack.
 cat >/mnt/fog-backup/pgbackrest.conf <<END
 [global]
+repo1-type=cifs
 repo1-path=/mnt/fog-backup/repository
 repo1-retention-full=2
 repo1-bundle=y
@@ -39,19 +42,19 @@ pg1-path=$PGDATA
 pg1-socket-path=$PGHOST
 pg1-port=$PGPORT
 END
-pgbackrest --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog stanza-create
+$writer --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog stanza-create
 
 # pgBackRest copies only the data directory, and Debian stores the configuration under /etc/postgresql.
-cat >/mnt/fog-backup/back-up.sh <<'END'
+cat >/mnt/fog-backup/back-up.sh <<END
 set -eu
 . /mnt/fog-backup/cluster.env
-tar --create --file "$PGDATA/configuration.tar" --directory "$CONFIG_DIR" .
-pgbackrest --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog --type=full backup
+tar --create --file "\$PGDATA/configuration.tar" --directory "\$CONFIG_DIR" .
+$writer --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog --type=full backup
 END
 
 # archive_timeout limits how long a commit can remain unarchived.
 psql --no-psqlrc --quiet --set ON_ERROR_STOP=1 <<END
 ALTER SYSTEM SET archive_mode = on;
 ALTER SYSTEM SET archive_timeout = '60s';
-ALTER SYSTEM SET archive_command = '$pgbackrest --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog archive-push %p';
+ALTER SYSTEM SET archive_command = '$writer --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog archive-push %p';
 END

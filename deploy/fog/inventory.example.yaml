@@ -24,6 +24,8 @@ all:
     fog_backup_storage: /mnt/fog-backup
     # The URL to which Alertmanager posts each alert, such as https://pager.example.com/hook.
     fog_alert_webhook:
+    # Optional: the URL of a heartbeat service, which notifies you if a machine can no longer send alerts.
+    # fog_heartbeat_webhook: https://heartbeat.example.com/ping
     # true if wallets need a token from your backend, or false if anyone may use this Fog.
     fog_require_tokens:
     # Two existing directories on this computer, on different drives, such as [/media/operator/fog-a, /media/operator/fog-b].

@@ -1,13 +1,33 @@
-# Takes a Fog live on two Debian 12 machines, keeps them up to date, and rebuilds them. See docs/operators/fog-go-live.md.
+# Takes a Fog live on two Debian 12 machines, keeps them up to date, and recovers from their loss. See docs/operators/fog-go-live.md.
 #
 #   ansible-playbook -i inventory.yaml playbook.yaml -e fog_create=true      creates a Fog
-#   ansible-playbook -i inventory.yaml playbook.yaml                         applies changes, or rejoins a blank second machine
+#   ansible-playbook -i inventory.yaml playbook.yaml                         applies changes, or joins a blank machine
+#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_continue_on=second -e fog_old_machines_are_off=true
+#                                                                            continues on that machine, without the other
 #   ansible-playbook -i inventory.yaml playbook.yaml -e fog_rebuild=true -e fog_old_machines_are_off=true
-#                                                                            rebuilds the first machine, or both
+#                                                                            restores the database on a blank machine
 #
 # Any run can be interrupted and repeated. With --check, it only checks the preconditions.
-- name: Check the inventory and the machines
+- name: Choose the machines
   hosts: all
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  tasks:
+    - name: Check that the run has its machines
+      ansible.builtin.assert:
+        that: groups.all | sort == ["first", "second"] and fog_machines | difference(ansible_play_hosts_all) == []
+        fail_msg: >-
+          The run must include exactly two hosts, which are named first and second. If you set fog_continue_on, it must be one of
+          these names. See deploy/fog/inventory.example.yaml.
+        quiet: true
+    - name: Leave out a lost machine
+      ansible.builtin.group_by: { key: fog_hosts }
+      changed_when: false
+      when: inventory_hostname in fog_machines
+
+- name: Check the inventory and the machines
+  hosts: fog_hosts
   gather_facts: false
   any_errors_fatal: true
   vars_files: [playbook/vars.yaml]
@@ -20,23 +40,41 @@
       ansible.builtin.import_tasks: playbook/check-key-destinations.yaml
     - name: Check the block archives
       ansible.builtin.import_tasks: playbook/check-archives.yaml
+    - name: Put the database's machine first
+      ansible.builtin.group_by: { key: fog_database_hosts }
+      changed_when: false
+      when: inventory_hostname == fog_database_machine
+
+- name: Install the software
+  hosts: fog_hosts
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  environment: "{{ fog_environment }}"
+  tasks:
+    - name: Require every machine
+      ansible.builtin.import_tasks: playbook/require-machines.yaml
+    - name: Stop after the checks
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode
+    - name: Install the release
+      ansible.builtin.import_tasks: playbook/install-software.yaml
+    - name: Prepare the machine to run the database
+      ansible.builtin.import_tasks: playbook/set-up-primary.yaml
 
 - name: Set up one machine at a time
-  hosts: first:second
-  order: sorted
+  hosts: fog_database_hosts:fog_hosts
   serial: 1
   gather_facts: false
   any_errors_fatal: true
   vars_files: [playbook/vars.yaml]
   environment: "{{ fog_environment }}"
   tasks:
-    - name: Require both machines
-      ansible.builtin.import_tasks: playbook/require-both-machines.yaml
+    - name: Require every machine
+      ansible.builtin.import_tasks: playbook/require-machines.yaml
     - name: Stop after the checks
       ansible.builtin.meta: end_play
       when: ansible_check_mode
-    - name: Install the software
-      ansible.builtin.import_tasks: playbook/install-software.yaml
     - name: Restore the host's directory and files
       ansible.builtin.command:
         argv: [mobilecoin, fog, restore-host, "{{ fog_host_backup }}"]
@@ -44,36 +82,40 @@
       when: fog_procedure == "rebuild" and fog_machine.has_backup
     - name: Set up the database
       ansible.builtin.import_tasks: playbook/set-up-database.yaml
-      when: inventory_hostname == "first"
+      when: inventory_hostname == fog_database_machine
+    - name: Use the database
+      ansible.builtin.import_tasks: playbook/use-database.yaml
     - name: Set up the load balancer and TLS
       ansible.builtin.import_tasks: playbook/set-up-tls.yaml
     - name: Start the host
       ansible.builtin.import_tasks: playbook/start-host.yaml
 
-- name: Resume Fog on its restored database
-  hosts: first:second
+- name: Resume Fog after a loss
+  hosts: fog_hosts
   gather_facts: false
   any_errors_fatal: true
   vars_files: [playbook/vars.yaml]
   environment: "{{ fog_environment }}"
   tasks:
-    - name: Require both machines
-      ansible.builtin.import_tasks: playbook/require-both-machines.yaml
+    - name: Require every machine
+      ansible.builtin.import_tasks: playbook/require-machines.yaml
     - name: Rescan the lost blocks
       ansible.builtin.import_tasks: playbook/resume-fog.yaml
-      when: fog_procedure == "rebuild" and not ansible_check_mode
+      when: fog_restores_database and not ansible_check_mode
+    - name: Remove the lost hosts
+      ansible.builtin.import_tasks: playbook/remove-lost-hosts.yaml
+      when: inventory_hostname == fog_database_machine and not ansible_check_mode
 
 - name: Finish one machine at a time
-  hosts: first:second
-  order: sorted
+  hosts: fog_database_hosts:fog_hosts
   serial: 1
   gather_facts: false
   any_errors_fatal: true
   vars_files: [playbook/vars.yaml]
   environment: "{{ fog_environment }}"
   tasks:
-    - name: Require both machines
-      ansible.builtin.import_tasks: playbook/require-both-machines.yaml
+    - name: Require every machine
+      ansible.builtin.import_tasks: playbook/require-machines.yaml
     - name: Stop after the checks
       ansible.builtin.meta: end_play
       when: ansible_check_mode
@@ -81,13 +123,13 @@
       ansible.builtin.import_tasks: playbook/finish-host.yaml
 
 - name: Check the result
-  hosts: first:second
+  hosts: fog_hosts
   gather_facts: false
   vars_files: [playbook/vars.yaml]
   environment: "{{ fog_environment }}"
   tasks:
-    - name: Require both machines
-      ansible.builtin.import_tasks: playbook/require-both-machines.yaml
+    - name: Require every machine
+      ansible.builtin.import_tasks: playbook/require-machines.yaml
     - name: Check that Fog has no problem
       ansible.builtin.command: "{{ fog_command }} status"
       register: fog_status

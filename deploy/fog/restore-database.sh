@@ -1,6 +1,8 @@
 #!/bin/sh
-# Restores Debian 12's default PostgreSQL cluster from /mnt/fog-backup on a new machine, and starts it. Run it as root.
-# It never overwrites a database, and can be repeated after an interruption. See docs/operators/fog-backup.md.
+# Restores Debian 12's default PostgreSQL cluster from /mnt/fog-backup on another machine, and starts it. Run it as root, after
+# install-primary.sh. It never overwrites a database, and can be repeated after an interruption. See docs/operators/fog-backup.md.
+#
+#   sh restore-database.sh --other-is-off      confirms that the database's previous machine is off
 set -eu
 storage=/mnt/fog-backup
 data=/var/lib/postgresql/15/main
@@ -14,12 +16,16 @@ as_postgres() { runuser -u postgres -- env --chdir=/ "$@"; }
 
 sh "$(dirname "$0")/require-mount.sh" $storage
 [ -f $info ] || fail "$storage has no backup of Fog's database. Mount the storage that the lost machine used."
+command -v fog-primary >/dev/null || fail "fog-primary is not installed. Run install-primary.sh, and repeat this command."
 
 if [ -e $data ]; then
   id=$(LC_ALL=C /usr/lib/postgresql/15/bin/pg_controldata $data | sed -n 's/^Database system identifier: *//p')
   grep -qx "db-system-id=$id" $info ||
     fail "$data has another database than the backup, and was left unchanged. If it is a new and empty one, run pg_dropcluster --stop 15 main."
 else
+  # From here on, the previous machine can add nothing to the archive.
+  fog-primary claim "$@"
+
   # The user id of postgres differs between machines.
   chown postgres: $storage/ $storage/cluster.env $storage/pgbackrest.conf $storage/back-up.sh
   chown -R postgres: $storage/repository
@@ -36,6 +42,8 @@ else
   mv $data.restoring $data
 fi
 
+# This also makes the restored configuration check the record before each start.
+fog-primary claim "$@"
 systemctl daemon-reload
 systemctl start postgresql@15-main
 until [ "$(as_postgres psql --no-psqlrc --no-align --tuples-only --command 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ]; do

@@ -1,12 +1,31 @@
 #!/bin/sh
-# Turns on continuous backups of Debian 12's default PostgreSQL cluster, and restarts it. Run it as root.
-# See docs/operators/fog-backup.md.
+# Turns on continuous backups of Debian 12's default PostgreSQL cluster, restarts it if necessary, and creates a full backup.
+# Run it as root, and again if the storage has been emptied. See docs/operators/fog-backup.md.
 set -eu
 scripts=$(dirname "$0")
+primary=/usr/local/sbin/fog-primary
 sh "$scripts/require-mount.sh" /mnt/fog-backup
-chown postgres: /mnt/fog-backup
+# The user id of postgres differs between machines, and the storage may be a link.
+chown postgres: /mnt/fog-backup/
+
+[ ! -x $primary ] || export ARCHIVE_WRITER="$primary pgbackrest"
 runuser -u postgres -- sh "$scripts/configure-backup.sh"
+if [ -x $primary ]; then
+  cat >>/mnt/fog-backup/pgbackrest.conf <<END
+
+# Only fog-primary has the real path, so a machine without it cannot add WAL, and therefore cannot complete a backup.
+[global:archive-push]
+repo1-path=/nonexistent/use-fog-primary
+END
+fi
+
 systemctl daemon-reload
-systemctl restart postgresql@15-main
-runuser -u postgres -- sh /mnt/fog-backup/back-up.sh
+if [ "$(runuser -u postgres -- psql --no-psqlrc --no-align --tuples-only --command 'SHOW archive_mode')" = off ]; then
+  systemctl restart postgresql@15-main
+else
+  systemctl reload postgresql@15-main
+fi
 cp "$scripts/backup.cron" /etc/cron.d/fog-backup
+runuser -u postgres -- sh /mnt/fog-backup/back-up.sh
+# This backup has also checked the archive.
+rm -f ~postgres/fog-backup.*.failed

@@ -58,7 +58,13 @@ describe.runIf(process.platform === "linux")("backup.cron", () => {
   const BOOT = /^@reboot$/;
 
   function createMachine(): ScriptedMachine {
-    const machine = new ScriptedMachine({ amtool: ":", pgbackrest: '[ -z "$FAIL" ]' });
+    const machine = new ScriptedMachine({
+      amtool: ":",
+      pgbackrest: '[ -z "$HANG" ] || exec sleep infinity; [ -z "$FAIL" ]',
+      // This shortens the time limit of a job that hangs.
+      timeout:
+        'shift 3; [ -z "$HANG" ] || exec env PATH="$SYSTEM_PATH" timeout -s KILL 0.1 env PATH="$PATH" "$@"; exec "$@"',
+    });
     machine.write("mnt/fog-backup/back-up.sh", '[ -z "$KILL" ] || kill -KILL $PPID; pgbackrest backup');
     return machine;
   }
@@ -119,6 +125,12 @@ describe.runIf(process.platform === "linux")("backup.cron", () => {
     runJobs(machine, WEEKLY, { KILL: "1" });
     expect(sendAlerts(machine)).toEqual([]);
     runJobs(machine, BOOT);
+    expect(sendAlerts(machine)).toHaveLength(1);
+  });
+
+  test.for([WEEKLY, HOURLY])("a job at %s raises the alert if the storage hangs", (schedule) => {
+    using machine = createMachine();
+    runJobs(machine, schedule, { HANG: "1" });
     expect(sendAlerts(machine)).toHaveLength(1);
   });
 

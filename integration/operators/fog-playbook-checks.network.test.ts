@@ -35,7 +35,8 @@ describe.runIf(hasAnsible && process.platform === "linux")("the playbook", () =>
 
   test("reads its inspection although the login shell prints messages", async () => {
     using tasks = new PlaybookTasks();
-    const ssh = '#!/bin/sh\nfor command; do :; done\necho "bash: warning: setlocale: LC_ALL: cannot change locale" | tee /dev/stderr\nexec sh -c "$command"\n';
+    const ssh =
+      '#!/bin/sh\nfor command; do :; done\necho "bash: warning: setlocale: LC_ALL: cannot change locale" | tee /dev/stderr\nexec sh -c "$command"\n';
     tasks.write("bin/tar", "#!/bin/sh\n", 0o755);
     const describeHost = (address: string) => ({ ansible_connection: "ssh", fog_private_address: address });
     const { output } = await tasks.run(["check-preconditions.yaml"], {

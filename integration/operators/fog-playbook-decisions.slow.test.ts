@@ -29,6 +29,8 @@ const BLANK = {
   has_backup: false,
   has_any_backup: false,
   has_archive: false,
+  has_record: false,
+  is_other_running: false,
   requires_tokens: false,
   url: "",
   archives: encode('archives = ["https://archive.test/", "https://mirror.test/"]\n'),
@@ -42,6 +44,7 @@ const STORAGE: Machine = {
   has_backup: true,
   has_any_backup: true,
   has_archive: true,
+  has_record: true,
   url: encode("fog://fog.test"),
   backed_up_enclaves: encode(LOCK),
 };
@@ -49,8 +52,9 @@ const HOST: Machine = { ...STORAGE, has_host: true, has_host_files: true, instal
 const FIRST: Machine = { ...HOST, has_database: true };
 const CREATE = { fog_create: "true" };
 const REBUILD = { fog_rebuild: "true", fog_old_machines_are_off: "true" };
+const CONTINUE = { fog_continue_on: "second", fog_old_machines_are_off: "true" };
 
-/** Returns the chosen procedure, or Ansible's output if the playbook refuses. */
+/** Returns the chosen procedure and the database's machine, or Ansible's output if the playbook refuses. */
 async function decide(first: Machine, second: Machine, variables: object): Promise<string> {
   using directory = mkdtempDisposableSync(join(tmpdir(), "fog-playbook-"));
   const describeHost = (machine: Machine, address: string) => ({
@@ -70,10 +74,10 @@ async function decide(first: Machine, second: Machine, variables: object): Promi
   };
   const tasks = [
     { import_tasks: join(PLAYBOOK, "choose-procedure.yaml") },
-    { debug: { var: "fog_procedure" } },
+    { debug: { msg: "Decided: {{ fog_procedure }} on {{ fog_database_machine }}" } },
   ];
   const play = {
-    hosts: "all",
+    hosts: "fog_continue_on" in variables ? variables.fog_continue_on : "all",
     gather_facts: false,
     any_errors_fatal: true,
     vars_files: [join(PLAYBOOK, "vars.yaml")],
@@ -89,8 +93,7 @@ async function decide(first: Machine, second: Machine, variables: object): Promi
       "ansible-playbook",
       ["-i", "inventory.json", "play.json"],
       { cwd: directory.path, env },
-      (error, stdout) =>
-        resolve(error === null ? (/"fog_procedure": "(\w+)"/.exec(stdout)?.[1] ?? stdout) : stdout),
+      (error, stdout) => resolve(error === null ? (/Decided: ([\w ]+)/.exec(stdout)?.[1] ?? stdout) : stdout),
     );
   });
 }
@@ -98,17 +101,44 @@ async function decide(first: Machine, second: Machine, variables: object): Promi
 const CREATING: Machine = { unfinished: "create", has_database: true, has_archive: true };
 
 test.for<[string, Machine, Machine, object, string]>([
-  ["creates a Fog on blank machines", {}, {}, CREATE, "create"],
-  ["continues an interrupted creation", CREATING, { has_archive: true }, {}, "create"],
+  ["creates a Fog on blank machines", {}, {}, CREATE, "create on first"],
+  ["continues an interrupted creation", CREATING, { has_archive: true }, {}, "create on first"],
   [
     "rejoins a blank second machine",
     FIRST,
     { ...STORAGE, backed_up_enclaves: changeEnclave("fog-view") },
     {},
-    "update",
+    "update on first",
   ],
-  ["rebuilds the first machine", STORAGE, HOST, REBUILD, "rebuild"],
-  ["continues an interrupted rebuild", { ...FIRST, unfinished: "rebuild" }, STORAGE, {}, "rebuild"],
+  ["rebuilds the first machine", STORAGE, HOST, REBUILD, "rebuild on first"],
+  ["continues an interrupted rebuild", { ...FIRST, unfinished: "rebuild" }, STORAGE, {}, "rebuild on first"],
+  ["rebuilds the second machine", HOST, STORAGE, REBUILD, "rebuild on second"],
+  ["rebuilds on the machine that has a backup", { has_archive: true }, STORAGE, REBUILD, "rebuild on second"],
+  ["continues on the second machine", {}, HOST, CONTINUE, "failover on second"],
+  [
+    "continues on the first machine",
+    HOST,
+    {},
+    { ...CONTINUE, fog_continue_on: "first" },
+    "failover on first",
+  ],
+  ["continues alone without a restore", {}, FIRST, CONTINUE, "update on second"],
+  [
+    "finishes an interrupted failover",
+    STORAGE,
+    { ...FIRST, unfinished: "failover" },
+    {},
+    "failover on second",
+  ],
+  ["joins a blank first machine", { has_archive: true }, FIRST, {}, "update on second"],
+  ["upgrades machines without a record", { ...FIRST, has_record: false }, HOST, {}, "update on first"],
+  [
+    "recreates the record after a confirmation",
+    {},
+    { ...FIRST, has_record: false },
+    { fog_old_machines_are_off: "true" },
+    "update on second",
+  ],
 ])("%s", async ([, first, second, variables, procedure], { skip }) => {
   skip(!hasAnsible, "needs Ansible");
   expect(await decide(first, second, variables)).toBe(procedure);
@@ -122,9 +152,29 @@ test.for<[string, Machine, Machine, object, string]>([
   ["a repeated creation", FIRST, HOST, CREATE, "a Fog exists"],
   ["a creation during a rebuild", { unfinished: "rebuild", ...STORAGE }, {}, CREATE, "other procedure"],
   ["an unconfirmed rebuild", STORAGE, STORAGE, { fog_rebuild: "true" }, "fog_old_machines_are_off"],
-  ["a rebuild over a database", { ...STORAGE, has_database: true }, {}, REBUILD, "never overwrites"],
-  ["a rebuild over a host's files", { ...STORAGE, has_host_files: true }, {}, REBUILD, "never overwrites"],
-  ["a rebuild without an archive", { ...STORAGE, has_archive: false }, {}, REBUILD, "A rebuild needs"],
+  ["a rebuild over a database", { ...STORAGE, has_database: true }, HOST, REBUILD, "never overwrites"],
+  ["a rebuild over a host's files", { ...STORAGE, has_host_files: true }, HOST, REBUILD, "never overwrites"],
+  ["a rebuild next to a database", STORAGE, FIRST, REBUILD, "The other machine has a database"],
+  ["a rebuild without a host's backup", { has_archive: true }, HOST, REBUILD, "A rebuild needs"],
+  ["two databases", FIRST, FIRST, {}, "The other machine has a database"],
+  ["an unconfirmed failover", {}, HOST, { fog_continue_on: "second" }, "fog_old_machines_are_off"],
+  ["a failover to a blank machine", HOST, STORAGE, CONTINUE, "a machine that has a Fog host"],
+  ["a failover from a running database", {}, { ...HOST, is_other_running: true }, CONTINUE, "turn it off"],
+  [
+    "a failover without an archive",
+    {},
+    { ...HOST, has_archive: false },
+    CONTINUE,
+    "needs the database's archive",
+  ],
+  ["a new record next to a blank machine", { ...FIRST, has_record: false }, {}, {}, "cannot confirm"],
+  [
+    "a rebuild without an archive",
+    { ...STORAGE, has_archive: false },
+    {},
+    REBUILD,
+    "needs the database's archive",
+  ],
   [
     "a rebuild with other enclaves",
     { ...STORAGE, backed_up_enclaves: changeEnclave("fog-ingest") },

@@ -5,10 +5,14 @@ import { describe, expect, test } from "vitest";
 import { describeLoading } from "../../apps/cli/src/commands/fog/run/loading-progress.ts";
 import { hasAnsible, PlaybookTasks } from "./playbook-tasks.ts";
 
-function describeStatus(what: string, { working = false, canFailOver = false } = {}): string {
+function describeStatus(
+  what: string,
+  { working = false, canFailOver = false, canSync = false } = {},
+): string {
   const answer = { ok: canFailOver, detail: "a detail" };
   const findings = [{ kind: "problem", about: "this host", what, advice: "some advice" }];
-  return JSON.stringify({ working, payments: answer, sync: answer, failover: answer, findings });
+  const sync = { ...answer, ok: canSync };
+  return JSON.stringify({ working, payments: answer, sync, failover: answer, findings });
 }
 
 function describeSync(blockCount: number, targetBlockCount = 4e6): string {
@@ -23,7 +27,7 @@ const IDLE = describeStatus("the other host is still starting", { working: true 
 const READY = describeStatus("the certificate expires soon", { working: true, canFailOver: true });
 
 /** Runs a task file. Each host prints its statuses in turn and repeats the last, and one poll without progress is a stall. */
-function runWith(tasks: PlaybookTasks, file: string, first: string[], second = [READY]) {
+function runWith(tasks: PlaybookTasks, file: string, first: string[], second = [READY], variables = {}) {
   tasks.write("first", `${first.join("\n")}\n`);
   tasks.write("second", `${second.join("\n")}\n`);
   tasks.write(
@@ -40,6 +44,7 @@ function runWith(tasks: PlaybookTasks, file: string, first: string[], second = [
     fog_poll_seconds: 0,
     fog_stall_seconds: 0,
     fog_recovery_seconds: 0,
+    ...variables,
   };
   return tasks.run([file], { overrides });
 }
@@ -66,6 +71,15 @@ describe.runIf(hasAnsible && process.platform === "linux")("the playbook", () =>
     const { ok, output } = await runWith(tasks, "wait-for-fog.yaml", [IDLE, READY], second);
     expect(ok, output).toBe(true);
     expect(output).toMatch(/waiting: \[second\].* 1 of 4,000,000/);
+  });
+
+  test.for([true, false])("on one machine, waits only for users' sync, which works: %s", async (canSync) => {
+    using tasks = new PlaybookTasks();
+    const alone = describeStatus("this is the only host", { working: true, canSync });
+    const variables = { fog_continue_on: "first" };
+    const { ok, output } = await runWith(tasks, "wait-for-fog.yaml", [alone], ["no status"], variables);
+    expect(ok, output).toBe(canSync);
+    expect(output.includes("has made no progress")).toBe(!canSync);
   });
 
   test.for<[string, string[]]>([

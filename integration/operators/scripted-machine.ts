@@ -4,7 +4,8 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 
 const DEPLOY = join(import.meta.dirname, "../../deploy");
-const SYSTEM_PATHS = /(?<![\w.}])\/(etc|opt|mnt|var\/log|var\/run|usr\/lib\/x86_64-linux-gnu)\//g;
+const SYSTEM_PATHS =
+  /(?<![\w.}])\/(etc|opt|mnt|run|var\/lib|var\/log|var\/run|usr\/lib\/x86_64-linux-gnu)\//g;
 
 /** Runs the scripts in `deploy/fog` with their system paths in a temporary directory, and with stand-ins for programs. */
 export class ScriptedMachine implements Disposable {

@@ -3,6 +3,7 @@
 working   The host has loaded its maps, reaches the database and follows the chain.
 started   The host works, and has nothing left to load or catch up on.
 ingest    The host's ingest part responds.
+sync      A new account can sync through the public URL.
 failover  Either host could take over from the other.
 rescan    The status advises `mobilecoin fog restore`.
 
@@ -90,6 +91,7 @@ def list_reached_goals(status, has_progressed):
         "working": status["working"],
         "started": status["working"] and not has_progressed and not read_counters(status, STARTUP, 1),
         "ingest": status["failover"]["ok"] is not None,
+        "sync": status["sync"]["ok"],
         "failover": status["failover"]["ok"],
         "rescan": "mobilecoin fog restore" in format_status(status),
     }

@@ -16,9 +16,6 @@
     quiet: true
   loop_control: { label: "{{ item.setting }}" }
   loop:
-    - setting: hosts
-      holds: "{{ ansible_play_hosts_all | sort == ['first', 'second'] }}"
-      problem: The run must include exactly two hosts, which are named first and second.
     - setting: fog_private_address
       holds: "{{ fog_private_address | default('') | string is match('[0-9]{1,3}([.][0-9]{1,3}){3}$') }}"
       problem: Set fog_private_address to this machine's private IPv4 address.
@@ -37,6 +34,9 @@
     - setting: fog_alert_webhook
       holds: "{{ fog_alert_webhook | default('') | string is match('https?://[^ ]+$') }}"
       problem: Set fog_alert_webhook to the URL that should receive alerts.
+    - setting: fog_heartbeat_webhook
+      holds: "{{ fog_heartbeat_webhook | default('', true) | string is match('(https?://[^ ]+)?$') }}"
+      problem: If you set fog_heartbeat_webhook, it must be the URL that should receive the heartbeat.
     - setting: fog_require_tokens
       holds: "{{ fog_require_tokens | default('') is boolean }}"
       problem: Set fog_require_tokens to true if wallets need a token from your backend, or to false if anyone may use this Fog.
@@ -70,7 +70,9 @@
 # The script module would use a terminal, which mixes the login shell's messages and all warnings into the output.
 - name: Inspect the machine
   ansible.builtin.shell:
-    cmd: sh -c "$(cat)" inspect-machine.sh {{ fog_private_address }} {{ fog_backup_storage | quote }} {{ fog_domain }}
+    cmd: >-
+      sh -c "$(cat)" inspect-machine.sh {{ fog_private_address }} {{ fog_backup_storage | quote }} {{ fog_domain }}
+      {{ fog_other_address | quote }}
     stdin: "{{ lookup('ansible.builtin.file', 'inspect-machine.sh') }}"
   register: fog_inspection
   changed_when: false

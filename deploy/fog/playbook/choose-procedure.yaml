@@ -1,56 +1,105 @@
-# The first machine records an unfinished creation or rebuild, so that the next run continues it.
+# The database's machine records an unfinished procedure, so that the next run continues it.
 - name: Choose the procedure
+  vars:
+    machines: "{{ fog_machines | map('extract', hostvars, 'fog_machine') | list }}"
+    unfinished: "{{ machines | map(attribute='unfinished') | select | first | default('') }}"
   ansible.builtin.set_fact:
     fog_procedure: >-
-      {{ hostvars.first.fog_machine.unfinished or ("create" if fog_wants_creation else "rebuild" if fog_wants_rebuild else "update") }}
+      {{ unfinished or ("create" if fog_wants_creation else "rebuild" if fog_wants_rebuild
+         else "failover" if fog_is_alone and not fog_machine.has_database else "update") }}
+
+# The database stays where it is. A rebuild restores it on a blank machine that has a host's backup.
+- name: Choose the database's machine
+  vars:
+    machines: "{{ dict(fog_machines | zip(fog_machines | map('extract', hostvars, 'fog_machine'))) | dict2items }}"
+    blank: "{{ machines | rejectattr('value.has_host_files') | rejectattr('value.has_database') | list }}"
+    for_rebuild: "{{ blank | selectattr('value.has_backup') | list + blank if fog_procedure == 'rebuild' else [] }}"
+    candidates: >-
+      {{ machines | selectattr("value.unfinished") | list + for_rebuild + machines | selectattr("value.has_database") | list + machines }}
+  ansible.builtin.set_fact:
+    fog_database_machine: "{{ candidates[0].key }}"
 
 - name: Check that the procedure is safe
   vars:
-    first: "{{ hostvars.first.fog_machine }}"
-    second: "{{ hostvars.second.fog_machine }}"
-    is_first_blank: "{{ not (first.has_host_files or first.has_database) }}"
+    machines: "{{ fog_machines | map('extract', hostvars, 'fog_machine') | list }}"
+    others: "{{ fog_machines | difference([inventory_hostname]) | map('extract', hostvars, 'fog_machine') | list }}"
+    is_blank: "{{ not (fog_machine.has_host_files or fog_machine.has_database) }}"
+    is_started: "{{ fog_machine.unfinished != '' }}"
     # An unfinished creation has made the archive only if it has a database, and the rest only if it has a host.
     has_other_fog: >-
-      {{ (not first.has_host and (second.has_host_files or first.has_any_backup or second.has_any_backup))
-         or (not first.has_database and (first.has_archive or second.has_archive)) }}
+      {{ (not fog_machine.has_host and (others | selectattr("has_host_files") | list + machines | selectattr("has_any_backup") | list) != [])
+         or (not fog_machine.has_database and machines | selectattr("has_archive") | list != []) }}
   ansible.builtin.assert:
     that: item.holds
     fail_msg: "{{ item.problem }} Nothing was changed."
     quiet: true
   loop_control: { label: "{{ item.subject }}" }
-  when: inventory_hostname == "first"
+  when: inventory_hostname == fog_database_machine
   loop:
     - subject: variables
       holds: "{{ not (fog_wants_creation and fog_procedure != 'create' or fog_wants_rebuild and fog_procedure != 'rebuild') }}"
-      problem: This run must {{ fog_procedure }} the Fog, so it cannot have the variable of the other procedure.
-    - subject: existing Fog
-      holds: "{{ fog_procedure != 'update' or first.has_host }}"
+      problem: This run is a {{ fog_procedure }} run, so it cannot have the variable of the other procedure.
+    - subject: one machine
+      holds: "{{ not fog_is_alone or (fog_machine.has_host and fog_procedure != 'create' and not fog_wants_rebuild) }}"
       problem: >-
-        The first machine has no Fog host. To create a new Fog, add -e fog_create=true. If this machine replaces a lost one,
+        fog_continue_on must name a machine that has a Fog host, and cannot be combined with a creation or a rebuild. If no machine
+        survives, follow "Rebuild with the playbook" in docs/operators/fog-recovery.md.
+    - subject: existing Fog
+      holds: "{{ fog_procedure != 'update' or machines | selectattr('has_host') | list != [] }}"
+      problem: >-
+        Neither machine has a Fog host. To create a new Fog, add -e fog_create=true. If these machines replace lost ones,
         follow "Rebuild with the playbook" in docs/operators/fog-recovery.md.
     - subject: existing database
-      holds: "{{ fog_procedure != 'update' or not first.has_host or first.has_database }}"
-      problem: The first machine has lost its database. Restore it by docs/operators/fog-backup.md.
+      holds: "{{ fog_procedure != 'update' or fog_machine.has_database or machines | selectattr('has_host') | list == [] }}"
+      problem: >-
+        Neither machine has the database, so this Fog has lost its database or that database's machine. Follow "Continue on the
+        second machine" in docs/operators/fog-recovery.md.
+    - subject: database's host
+      holds: "{{ fog_procedure != 'update' or fog_machine.has_host or not fog_machine.has_database }}"
+      problem: >-
+        This machine has a database, but no Fog host. Restore its directory with mobilecoin fog restore-host
+        {{ fog_host_backup }}, and repeat this command.
+    - subject: one database
+      holds: "{{ others | selectattr('has_database') | list == [] }}"
+      problem: >-
+        The other machine has a database, and two copies would diverge and damage their archive. If that is Fog's database, an ordinary
+        run without fog_rebuild joins a blank machine to it. If both have one, follow "One primary" in docs/operators/fog-backup.md.
     - subject: creation
-      holds: "{{ fog_procedure != 'create' or not (has_other_fog or not (is_first_blank or first.unfinished)) }}"
+      holds: "{{ fog_procedure != 'create' or not (has_other_fog or not (is_blank or is_started)) }}"
       problem: >-
         A machine or the backup storage shows that a Fog exists, and a new one would give its users other addresses. Remove
         fog_create. To recover that Fog, follow docs/operators/fog-recovery.md. Another Fog needs its own machines and storage.
     - subject: blank machine
-      holds: "{{ fog_procedure != 'rebuild' or is_first_blank or first.unfinished != '' }}"
+      holds: "{{ fog_procedure != 'rebuild' or is_blank or is_started }}"
       problem: >-
-        The first machine has a host directory or a database, which a rebuild never overwrites. If it works, remove fog_rebuild.
+        Each machine has a host directory or a database, which a rebuild never overwrites. If they work, remove fog_rebuild.
         Otherwise, follow docs/operators/fog-recovery.md.
     - subject: old machines
-      holds: "{{ fog_procedure != 'rebuild' or first.unfinished != '' or fog_old_machines_are_off | default(false) | bool }}"
+      holds: "{{ fog_has_confirmation or not (fog_is_alone or fog_restores_database and not is_started) }}"
       problem: >-
         Two copies of the database would diverge, and damage its archive. Make sure that each lost machine is off and cannot
         restart, and then add -e fog_old_machines_are_off=true.
-    - subject: backups
-      holds: "{{ fog_procedure != 'rebuild' or (first.has_archive and first.backed_up_enclaves != '') }}"
+    - subject: other machine
+      holds: "{{ not fog_is_alone or not fog_machine.is_other_running }}"
       problem: >-
-        A rebuild needs the database's archive in {{ fog_backup_storage }}, and host-{{ fog_private_address }}.tar from mobilecoin fog
-        backup-host. Mount the lost machine's storage and use its private address, or follow docs/operators/fog-recovery.md.
+        The other machine reports that it is running the database. If it works, remove fog_continue_on. Otherwise, turn it off.
+    - subject: record
+      holds: >-
+        {{ fog_procedure != "update" or not fog_machine.has_database or fog_machine.has_record or fog_has_confirmation
+           or others | selectattr("has_host") | list != [] }}
+      problem: >-
+        The backup storage does not record where the database runs, and a blank machine cannot confirm that it is here. Make sure that
+        the lost machine is off and cannot restart, and then add -e fog_old_machines_are_off=true.
+    - subject: archive
+      holds: "{{ not fog_restores_database or fog_machine.has_archive }}"
+      problem: >-
+        This run needs the database's archive in {{ fog_backup_storage }}. Mount the storage that the lost machine used, or follow
+        "Restore the database" in docs/operators/fog-recovery.md.
+    - subject: host's backup
+      holds: "{{ fog_procedure != 'rebuild' or fog_machine.has_host or fog_machine.backed_up_enclaves != '' }}"
+      problem: >-
+        A rebuild needs host-{{ fog_private_address }}.tar from mobilecoin fog backup-host in {{ fog_backup_storage }}. Give a blank machine
+        a lost one's private address. If a machine survives, follow "Continue on the second machine" in docs/operators/fog-recovery.md instead.
 
 # A blank machine is compared with its backup only if it will be restored from it.
 - name: Check that the inventory describes this Fog

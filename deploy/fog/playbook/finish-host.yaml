@@ -46,9 +46,10 @@
 
 - name: Download the description for wallets
   ansible.builtin.fetch: { src: "{{ fog_host_directory }}/wallets.json", dest: "{{ inventory_dir }}/wallets.json", flat: true }
-  when: inventory_hostname == "first"
+  when: inventory_hostname == fog_database_machine
 
 - name: Record that the procedure has finished
   ansible.builtin.file: { path: "{{ fog_state_directory }}/unfinished", state: absent }
-  delegate_to: first
-  when: inventory_hostname == "second"
+  delegate_to: "{{ item }}"
+  loop: "{{ fog_machines }}"
+  when: inventory_hostname == ansible_play_hosts_all | last

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Prints, in YAML, what a machine and its backup storage hold. It changes nothing.
 set -eu
-address=$1 storage=$2 domain=$3
+address=$1 storage=$2 domain=$3 other=$4
 host=/var/lib/mobilecoin-fog
 state=/etc/mobilecoin/playbook
 backup=$storage/host-$address.tar
@@ -14,6 +14,12 @@ report() {
 report_text() { echo "$1: \"$(base64 --wrap 0)\""; }
 finds() { [ -n "$(find "$@" -print -quit)" ]; }
 has_address() { hostname --all-ip-addresses | tr ' ' '\n' | grep -qxF "$address"; }
+has_database() { finds /var/lib/postgresql -maxdepth 3 -name PG_VERSION -not -path '*.restoring/*' || pgrep --exact postgres; }
+# The other machine's fog-primary responds on this port. A machine without it has no other machine to query.
+is_other_running() {
+  # shellcheck disable=SC2016 # Bash expands the address.
+  [ -d /etc/mobilecoin/primary ] && timeout 3 bash -c 'head -n 1 <"/dev/tcp/$0/8432"' "$other" | grep -q ^running
+}
 has_node() {
   node --version | grep -q '^v24\.' && npm prefix --global | grep -qxE '/usr(/local)?'
 }
@@ -37,11 +43,16 @@ echo "memory_bytes: $(($(awk '/^MemTotal:/ { print $2 }' /proc/meminfo) * 1024))
 echo "enclave_memory_bytes: $(cat /sys/devices/system/node/node*/x86/sgx_total_bytes 2>/dev/null | awk '{ sum += $1 } END { printf "%.0f", sum }')"
 
 report is_managed test -d $state
-echo "unfinished: \"$(cat $state/unfinished 2>/dev/null)\""
+unfinished=$(cat $state/unfinished 2>/dev/null || true)
+# A failover that has restored nothing has not replaced the other machine's database.
+[ "$unfinished" != failover ] || has_database >/dev/null 2>&1 || unfinished=
+echo "unfinished: \"$unfinished\""
 report has_settings finds /etc/mobilecoin -type f
 report has_host test -f $host/fog.toml
 report has_host_files finds $host -type f
-report has_database finds /var/lib/postgresql -maxdepth 3 -name PG_VERSION -not -path '*.restoring/*'
+report has_database has_database
+report is_other_running is_other_running
+report has_record test -s "$storage/primary"
 report has_backup test -f "$backup"
 report has_any_backup finds "$storage/" -maxdepth 1 -name 'host-*.tar'
 report has_archive test -e "$storage/repository/backup/fog"

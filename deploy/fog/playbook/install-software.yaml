@@ -9,14 +9,16 @@
     content: "{{ fog_procedure }}"
     dest: "{{ fog_state_directory }}/unfinished"
     mode: "0600"
-  when: inventory_hostname == "first" and fog_procedure != "update"
+  when: inventory_hostname == fog_database_machine and fog_procedure != "update"
 
+# Without the other machine, the load balancer, the alerts and the database's access rules list only this one.
 - name: Save the scripts' settings
   ansible.builtin.copy:
     content: |
-      export DOMAIN={{ fog_domain }} ADDRESS={{ fog_private_address }}
-      export FIRST={{ hostvars.first.fog_private_address }} SECOND={{ hostvars.second.fog_private_address }}
+      export DOMAIN={{ fog_domain }} ADDRESS={{ fog_private_address }} OTHER={{ fog_other_address | quote }}
+      export FIRST={{ hostvars[fog_machines | first].fog_private_address }} SECOND={{ hostvars[fog_machines | last].fog_private_address }}
       export ALERT_WEBHOOK={{ fog_alert_webhook | quote }}
+      export HEARTBEAT_WEBHOOK={{ fog_heartbeat_webhook | default("", true) | quote }}
     dest: "{{ fog_settings_file }}"
     mode: "0600"
   no_log: true

@@ -1,7 +1,7 @@
-- name: Read the first host's token and database credentials
+- name: Read the other host's token and database credentials
   ansible.builtin.slurp: { src: "{{ item }}" }
   loop: ["{{ fog_host_directory }}/token", /etc/mobilecoin/database.url, /etc/mobilecoin/database.pem]
-  delegate_to: first
+  delegate_to: "{{ fog_database_machine }}"
   register: fog_credentials
   no_log: true
 
@@ -19,14 +19,14 @@
 - name: Copy the signed enclaves
   when: fog_uses_sgx
   block:
-    - name: Pack the enclaves on the first machine
+    - name: Pack the enclaves on the other machine
       ansible.builtin.shell: tar --create --file {{ fog_state_directory }}/enclaves.tar enclaves* # noqa: command-instead-of-module
       args: { chdir: /etc/mobilecoin }
-      delegate_to: first
+      delegate_to: "{{ fog_database_machine }}"
       changed_when: true
     - name: Download the enclaves
       ansible.builtin.fetch: { src: "{{ fog_state_directory }}/enclaves.tar", dest: "{{ inventory_dir }}/enclaves.tar", flat: true }
-      delegate_to: first
+      delegate_to: "{{ fog_database_machine }}"
     - name: Unpack the enclaves
       ansible.builtin.unarchive: { src: "{{ inventory_dir }}/enclaves.tar", dest: /etc/mobilecoin } # noqa: risky-file-permissions
     - name: Remove the downloaded copy
@@ -34,7 +34,7 @@
       delegate_to: localhost
       vars: { ansible_become: false }
 
-- name: Create the second host
+- name: Create the host
   ansible.builtin.command:
     cmd: >-
       {{ fog_command }} join {{ fog_address_flags }} --database-file /etc/mobilecoin/database.url

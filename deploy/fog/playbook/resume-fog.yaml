@@ -4,6 +4,11 @@
 
 - name: Wait until failover would work or Fog needs the rescan
   fog_wait: { goals: [failover, rescan] }
+  when: not fog_is_alone
+
+- name: Wait until ingest responds or Fog needs the rescan
+  fog_wait: { goals: [ingest, rescan] }
+  when: fog_is_alone
 
 # Without a terminal or --yes, the command declares no key lost and no block missed.
 - name: Rescan the blocks that the database has lost
@@ -11,11 +16,15 @@
   register: fog_rescan
   changed_when: true
   failed_when: false
-  when: inventory_hostname == "first"
+  when: inventory_hostname == fog_database_machine
+
+- name: Start the backups
+  ansible.builtin.import_tasks: start-backups.yaml
+  when: inventory_hostname == fog_database_machine
 
 - name: Leave missed blocks to the operator
   ansible.builtin.fail:
     msg: >-
       {{ fog_rescan.stdout }} {{ fog_rescan.stderr }}
-      Follow "Resume Fog" in docs/operators/fog-recovery.md from step 3, and then run the playbook again.
-  when: inventory_hostname == "first" and fog_rescan.rc != 0
+      Follow "Resume Fog" in docs/operators/fog-recovery.md from step 3, and then repeat this command.
+  when: inventory_hostname == fog_database_machine and fog_rescan.rc != 0

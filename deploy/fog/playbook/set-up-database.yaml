@@ -1,18 +1,3 @@
-- name: Create the directory for PostgreSQL's installation settings
-  ansible.builtin.file: { path: /etc/postgresql-common/createcluster.d, state: directory, mode: "0755" }
-
-- name: Keep PostgreSQL's package from creating a cluster
-  ansible.builtin.copy:
-    content: |
-      create_main_cluster = false
-    dest: /etc/postgresql-common/createcluster.d/fog.conf
-    mode: "0644"
-
-- name: Install PostgreSQL and pgBackRest
-  ansible.builtin.import_tasks: install-packages.yaml
-  vars:
-    fog_packages: [postgresql-15, pgbackrest, cron]
-
 # The machine had no database when the creation began, and Fog stores nothing before its URL exists. Any cluster is therefore
 # from an interrupted attempt. Every machine has this locale, so any replacement can restore the database.
 - name: Create the cluster of a new Fog
@@ -29,32 +14,42 @@
   when: fog_procedure == "create" and not fog_machine.has_host_files
 
 - name: Restore the database from its archive
-  when: fog_procedure == "rebuild"
+  when: fog_restores_database
   block:
     # A host that read the lost database would not load the rescanned blocks.
     - name: Stop the surviving host
       ansible.builtin.systemd: { name: mobilecoin-fog, state: stopped }
-      delegate_to: second
-      when: hostvars.second.fog_machine.has_host and not fog_machine.has_database
+      delegate_to: "{{ item }}"
+      loop: "{{ fog_machines }}"
+      when: hostvars[item].fog_machine.has_host and not fog_machine.has_database
     - name: Restore the database
-      ansible.builtin.command: "{{ fog_if_changed }} restore-database 'sh deploy/fog/restore-database.sh'"
+      ansible.builtin.command: >-
+        {{ fog_if_changed }} restore-database 'sh deploy/fog/restore-database.sh --other-is-off' /var/lib/postgresql/15/main/PG_VERSION
       register: fog_step
       changed_when: fog_step.stdout != "unchanged"
+
+# A creation has checked that no other database exists.
+- name: Record on the backup storage where the database runs
+  ansible.builtin.command: fog-primary claim {{ "--other-is-off" if fog_procedure != "update" or fog_has_confirmation else "" }}
+  register: fog_step
+  changed_when: fog_step.stdout != "unchanged"
 
 - name: Start PostgreSQL
   ansible.builtin.systemd: { name: postgresql@15-main, state: started }
 
-- name: Create Fog's role and database, and admit both hosts
-  ansible.builtin.command: "{{ fog_if_changed }} database 'sh deploy/fog/create-database.sh' {{ fog_settings_file }}"
+# A new or moved database does not listen on this machine's address until it restarts.
+- name: Create Fog's role and database, and admit the hosts
+  ansible.builtin.command:
+    cmd: "{{ fog_if_changed }} database {{ script | quote }} {{ fog_settings_file }} {{ fog_claim_file }}"
+  vars:
+    script: |
+      sh deploy/fog/create-database.sh
+      systemctl daemon-reload
+      pg_isready --quiet --host "$ADDRESS" || systemctl restart postgresql@15-main
   register: fog_step
   changed_when: fog_step.stdout != "unchanged"
 
-- name: Turn on continuous backups
-  ansible.builtin.command: "{{ fog_if_changed }} backups 'sh deploy/fog/start-backups.sh'"
-  register: fog_step
-  changed_when: fog_step.stdout != "unchanged"
-
-- name: Update the backup schedule
-  ansible.builtin.command: "{{ fog_if_changed }} backup-schedule 'cp deploy/fog/backup.cron /etc/cron.d/fog-backup' {{ fog_package_copy }}"
-  register: fog_step
-  changed_when: fog_step.stdout != "unchanged"
+# A restored database already archives its WAL, so its full backup waits until Fog has resumed.
+- name: Start the backups
+  ansible.builtin.import_tasks: start-backups.yaml
+  when: not fog_restores_database

@@ -11,11 +11,11 @@
 
 - name: Create the Fog
   ansible.builtin.import_tasks: create-fog.yaml
-  when: inventory_hostname == "first" and fog_procedure == "create" and not fog_config.stat.exists
+  when: inventory_hostname == fog_database_machine and fog_procedure == "create" and not fog_config.stat.exists
 
 - name: Join the Fog
   ansible.builtin.import_tasks: join-fog.yaml
-  when: inventory_hostname == "second" and not fog_config.stat.exists
+  when: inventory_hostname != fog_database_machine and not fog_config.stat.exists
 
 # On an existing host, fog init changes only the descriptions of the network, and rejects any other difference.
 - name: Apply the network's description

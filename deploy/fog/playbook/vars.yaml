@@ -6,9 +6,11 @@ fog_known_settings:
   - fog_alert_webhook
   - fog_archives
   - fog_backup_storage
+  - fog_continue_on
   - fog_create
   - fog_development_root
   - fog_domain
+  - fog_heartbeat_webhook
   - fog_install_node
   - fog_key_destinations
   - fog_network
@@ -28,6 +30,7 @@ fog_host_backup: /mnt/fog-backup/host-{{ fog_private_address }}.tar
 fog_state_directory: /etc/mobilecoin/playbook
 fog_package_copy: "{{ fog_state_directory }}/package.tgz"
 fog_settings_file: "{{ fog_state_directory }}/fog.env"
+fog_claim_file: /etc/mobilecoin/primary/claim
 fog_ca_file: /usr/local/share/ca-certificates/fog.crt
 fog_root_key: "{{ fog_host_directory }}/certificates/root.key"
 fog_signing_key: /root/.config/gramine/enclave-key.pem
@@ -36,6 +39,12 @@ fog_uses_sgx: "{{ fog_development_root is not defined }}"
 fog_has_preset: "{{ fog_network in ['mainnet', 'testnet'] }}"
 fog_wants_creation: "{{ fog_create | default(false) | bool }}"
 fog_wants_rebuild: "{{ fog_rebuild | default(false) | bool }}"
+fog_has_confirmation: "{{ fog_old_machines_are_off | default(false) | bool }}"
+fog_is_alone: "{{ fog_continue_on is defined }}"
+# The names of this run's machines. Either one can have the database, and choose-procedure.yaml sets fog_database_machine.
+fog_machines: "{{ [fog_continue_on] if fog_is_alone else ['first', 'second'] }}"
+fog_other_address: "{{ hostvars['second' if inventory_hostname == 'first' else 'first'].fog_private_address }}"
+fog_restores_database: "{{ fog_procedure in ['rebuild', 'failover'] }}"
 
 # The number of outputs for which new enclaves are signed, and the enclave memory that they need.
 fog_signed_outputs: 12582912

@@ -7,8 +7,12 @@
 - name: Wait until the other host has started
   fog_wait: { goals: [started, failover] }
   delegate_to: "{{ 'second' if inventory_hostname == 'first' else 'first' }}"
-  when: "'failover' not in fog_start.reached"
+  when: not fog_is_alone and "failover" not in fog_start.reached
 
 - name: Wait until failover would work
   fog_wait: { goals: [failover] }
-  when: "'failover' not in fog_start.reached"
+  when: not fog_is_alone and "failover" not in fog_start.reached
+
+- name: Wait until users can sync
+  fog_wait: { goals: [sync] }
+  when: fog_is_alone

@@ -7,7 +7,12 @@ import type { Site } from "./site.ts";
 
 const LOG_LINES_IN_ERRORS = 12;
 
-type Variable = "fog_create" | "fog_rebuild" | "fog_old_machines_are_off";
+/** A variable without a value is set to true. */
+type Variable =
+  | "fog_create"
+  | "fog_rebuild"
+  | "fog_old_machines_are_off"
+  | `fog_continue_on=${"first" | "second"}`;
 
 /** Runs the release's playbook as an operator does, and logs each run. */
 export class Ansible {
@@ -22,14 +27,14 @@ export class Ansible {
     this.#directory = directory;
   }
 
-  /** Runs the playbook with the variables set to true, and returns the number of changes. Throws if it fails. */
+  /** Runs the playbook with the variables, and returns the number of changes. Throws if it fails. */
   async complete(...variables: Variable[]): Promise<number> {
     const { status, changes, ending } = await this.#run(variables);
     assert.equal(status, 0, `the playbook failed:\n${ending}`);
     return changes;
   }
 
-  /** Runs the playbook with the variables set to true. Throws unless it fails with `message`, and reports no change. */
+  /** Runs the playbook with the variables. Throws unless it fails with `message`, and reports no change. */
   async expectRejection(message: string, ...variables: Variable[]): Promise<void> {
     const { status, output, changes, ending } = await this.#run(variables);
     assert.notEqual(status, 0, `expected the playbook to fail:\n${ending}`);
@@ -47,7 +52,11 @@ export class Ansible {
     this.logs.push(log);
     const words = ["-i", "inventory.yaml", "package/deploy/fog/playbook.yaml"];
     // These flags print every result and every changed file, in which a secret could appear.
-    const flags = ["--verbose", "--diff", ...variables.flatMap((name) => ["-e", `${name}=true`])];
+    const flags = [
+      "--verbose",
+      "--diff",
+      ...variables.flatMap((name) => ["-e", name.includes("=") ? name : `${name}=true`]),
+    ];
     const file = openSync(log, "w");
     const child = spawn("ansible-playbook", [...words, ...flags], {
       cwd: this.#site.directory,

@@ -16,7 +16,6 @@ export class FogUser {
   readonly #site: Site;
   readonly #account = generateMnemonic();
   #description: Network | undefined;
-  #paymentCount = 0n;
   #balance = 0n;
 
   constructor(sandbox: Sandbox, site: Site) {
@@ -26,6 +25,10 @@ export class FogUser {
 
   /** Pays the user from a funded account, and waits until Fog has found every payment so far. */
   async receive(count: number): Promise<void> {
+    for (let i = 0; i < count; i++) await this.#pay();
+  }
+
+  async #pay(): Promise<void> {
     await using ledger = connectLedger(this.#site.network.ledger, this.#network);
     await using sender = await openWallet({
       network: ledger,
@@ -37,14 +40,35 @@ export class FogUser {
       account: this.#account,
       store: memoryStore(),
     });
-    for (let i = 0; i < count; i++) {
-      // Each amount is another power of two, so the balance shows which payments were found.
-      const amount = MOB << this.#paymentCount++;
-      const idempotencyKey = crypto.randomUUID();
-      await this.#sandbox.eventually(() => sender.pay({ to: recipient.address, amount }, { idempotencyKey }));
-      this.#balance += amount;
-      await this.checkBalance();
-    }
+    const idempotencyKey = crypto.randomUUID();
+    await this.#sandbox.eventually(() =>
+      sender.pay({ to: recipient.address, amount: MOB }, { idempotencyKey }),
+    );
+    this.#balance += MOB;
+    await this.checkBalance();
+  }
+
+  /**
+   * Keeps paying the user until `outage` has settled and a payment has then arrived. Returns the number of payments, and the
+   * longest time between two that a wallet found. A new sender fetches Fog's report for each, so none succeeds without Fog.
+   */
+  async receiveDuring(outage: () => Promise<void>): Promise<{ count: number; longestGapSeconds: number }> {
+    const arrivals: number[] = [];
+    const receiveOne = async () => {
+      await this.#pay();
+      arrivals.push(performance.now());
+    };
+    await receiveOne();
+
+    let isOver = false;
+    const keepPaying = async () => {
+      while (!isOver) await receiveOne();
+    };
+    await Promise.all([keepPaying(), outage().finally(() => (isOver = true))]);
+    await receiveOne();
+
+    const gaps = arrivals.map((time, index) => time - (arrivals[index - 1] ?? time));
+    return { count: arrivals.length, longestGapSeconds: Math.round(Math.max(...gaps) / 1000) };
   }
 
   /** Waits until a new wallet finds every payment. */

@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { promisify } from "node:util";
@@ -30,7 +30,8 @@ const BOOT = `cd "$DISK"
   mount --bind "$STORAGE" .${STORAGE_MOUNT}
   mount --bind "$NPM_CACHE" root/.npm
   cp "$PUBLIC_KEY" root/.ssh/authorized_keys
-  cp /etc/hosts etc/hosts
+  touch etc/hosts
+  mount --bind -o ro /etc/hosts etc/hosts
   echo "$NAME" > etc/hostname
 
   mount -t proc proc proc
@@ -66,7 +67,9 @@ export class Machine {
   readonly #handover: Handover;
   readonly #options: MachineOptions;
   readonly #disk: string;
-  #running: { readonly process: ChildProcess; readonly exit: Promise<unknown> } | undefined;
+  #running:
+    | { readonly process: ChildProcess; readonly exit: Promise<unknown>; readonly cgroup: string }
+    | undefined;
 
   constructor(sandbox: Sandbox, handover: Handover, options: MachineOptions) {
     this.name = options.name;
@@ -82,7 +85,7 @@ export class Machine {
     await this.powerOff();
     for (const directory of [this.#disk, NPM_CACHE]) mkdirSync(directory, { recursive: true });
     const { host, storage, publicKey } = this.#options;
-    const { additions, cgroup } = this.#handover;
+    const cgroup = mkdtempSync(join(this.#handover.cgroup, `${this.name}-`));
     // The group in which a process creates a cgroup namespace becomes that namespace's root.
     const enterCgroup = 'echo 0 > "$CGROUP/cgroup.procs" && exec unshare --cgroup sh -ec "$0"';
     const namespaces = ["--mount", "--uts", "--ipc", "--pid", "--fork"];
@@ -92,11 +95,11 @@ export class Machine {
         PATH: "/usr/sbin:/usr/bin:/sbin:/bin",
         NAME: this.name,
         DISK: this.#disk,
-        LAYERS: `${additions}:${DEBIAN_ROOT}`,
+        LAYERS: `${this.#handover.additions}:${DEBIAN_ROOT}`,
         STORAGE: storage,
         NPM_CACHE,
         PUBLIC_KEY: publicKey,
-        CGROUP: mkdtempSync(join(cgroup, `${this.name}-`)),
+        CGROUP: cgroup,
       },
       stdio: ["ignore", "ignore", "pipe"],
     });
@@ -108,7 +111,7 @@ export class Machine {
         new Error(`the machine ${this.name} stopped with status ${status}: ${await errors}`),
       );
     });
-    this.#running = { process: child, exit };
+    this.#running = { process: child, exit, cgroup };
     await this.#sandbox.eventually(() => this.run("systemctl is-active multi-user.target"));
   }
 
@@ -120,6 +123,12 @@ export class Machine {
     const { pid } = running.process;
     process.kill(Number.parseInt(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8"), 10), "SIGKILL");
     await running.exit;
+  }
+
+  /** Suspends or resumes every process of the machine, as a hypervisor can. Throws if the machine is off. */
+  setFrozen(isFrozen: boolean): void {
+    if (this.#running === undefined) throw new Error(`the machine ${this.name} is off`);
+    writeFileSync(join(this.#running.cgroup, "cgroup.freeze"), isFrozen ? "1" : "0");
   }
 
   /** Destroys the machine and its disk, and boots a blank one with the same address. */

@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { z } from "zod";
 import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
 import { Ansible } from "./ansible.ts";
+import { checkTimelines } from "./archive.ts";
 import { FogUser } from "./fog-user.ts";
 import type { Handover } from "./handover.ts";
 import { keepSite } from "./keep.ts";
@@ -12,6 +14,11 @@ import { createSite, type Site } from "./site.ts";
 
 const SERVICES = "mobilecoin-fog haproxy postgresql@15-main cron prometheus prometheus-alertmanager";
 const HOST_DIRECTORY = "/var/lib/mobilecoin-fog";
+const ALERTS = z.object({
+  data: z.object({
+    alerts: z.array(z.object({ labels: z.object({ alertname: z.string(), severity: z.string() }) })),
+  }),
+});
 
 /** Boots the machines, and returns the checks. If the site is kept for manual use, it never returns. */
 export async function playbookScenario(sandbox: Sandbox, handover: Handover): Promise<Checks> {
@@ -20,15 +27,16 @@ export async function playbookScenario(sandbox: Sandbox, handover: Handover): Pr
 }
 
 function listChecks(sandbox: Sandbox, site: Site): Checks {
-  const { first, second } = site;
+  const { first, second, spare } = site;
   const ansible = new Ansible(site, sandbox.logs);
   const user = new FogUser(sandbox, site);
+  let machines = [first, second];
   let secrets: Record<string, string> = {};
 
   const withoutChanges = async (run: () => Promise<void>) => {
-    const before = await Promise.all([first, second].map(describeMachine));
+    const before = await Promise.all(machines.map(describeMachine));
     await run();
-    assert.deepEqual(await Promise.all([first, second].map(describeMachine)), before);
+    assert.deepEqual(await Promise.all(machines.map(describeMachine)), before);
   };
   const repeatRun = () =>
     withoutChanges(async () => {
@@ -42,7 +50,7 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
 
     "fog_create takes Fog live": async () => {
       await ansible.complete("fog_create");
-      secrets = await readSecrets(site);
+      secrets = await readSecrets(site, first);
     },
 
     "a Fog wallet finds its payments": () => user.receive(2),
@@ -60,10 +68,91 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
       await user.receive(2);
     },
 
-    "the database archives its WAL": () => waitForArchive(sandbox, first),
+    "the second machine does not continue without the confirmation, or while the first runs the database":
+      () =>
+        withoutChanges(async () => {
+          await ansible.expectRejection("add -e fog_old_machines_are_off=true", "fog_continue_on=second");
+          await ansible.expectRejection(
+            "is running the database",
+            "fog_continue_on=second",
+            "fog_old_machines_are_off",
+          );
+        }),
+
+    "the first machine is lost during payments, and Fog continues on the second": async () => {
+      const { count, longestGapSeconds } = await user.receiveDuring(async () => {
+        await first.powerOff();
+        site.pointDomainAt(second);
+        await ansible.complete("fog_continue_on=second", "fog_old_machines_are_off");
+      });
+      sandbox.progress(`found all ${count} payments; users could not be paid for ${longestGapSeconds} s`);
+      await second.run("test -f /etc/cron.d/fog-backup");
+    },
+
+    "the old machine boots again, but starts no database and does not write to the archive": async () => {
+      await first.boot();
+      await waitForRetirement(sandbox, first);
+      const log = await first.run("cat /var/log/postgresql/postgresql-15-main.log");
+      assert.doesNotMatch(log, /database system was interrupted/);
+      await user.receive(1);
+      await waitForArchive(sandbox, second);
+      checkTimelines(site.storage, 2);
+      await first.powerOff();
+    },
+
+    "an ordinary run joins a blank machine at another address, and the database stays": async () => {
+      await spare.boot();
+      machines = [spare, second];
+      site.writeInventory(spare, second);
+      await ansible.complete();
+      await spare.run("test ! -e /var/lib/postgresql/15/main");
+      const rules = await query(second, "SELECT address FROM pg_hba_file_rules WHERE type = $$hostssl$$");
+      assert.deepEqual(rules.split("\n"), [spare.address, second.address]);
+      await user.receive(1);
+    },
+
+    "the lost machine leaves no alert": () => waitForSilence(sandbox, machines),
+
+    "with emptied storage, the database restarts, and a run sets the storage up again": async () => {
+      await second.run(`find ${STORAGE_MOUNT} -mindepth 1 -delete && systemctl restart postgresql@15-main`);
+      await user.receive(1);
+      await ansible.complete();
+    },
+
+    "the second machine freezes, and Fog continues on the first": async () => {
+      // Without its watchdog, the old database keeps running after the freeze, and tries to archive its WAL.
+      await second.run("systemctl stop fog-primary");
+      second.setFrozen(true);
+      site.pointDomainAt(spare);
+      await ansible.complete("fog_continue_on=first", "fog_old_machines_are_off");
+      await user.receive(1);
+    },
+
+    "the frozen machine returns, cannot write to the archive, and stops its database and its host":
+      async () => {
+        second.setFrozen(false);
+        await query(second, "SELECT pg_stat_reset_shared($$archiver$$), txid_current(), pg_switch_wal()");
+        await sandbox.eventually(async () =>
+          assert.equal(await query(second, "SELECT failed_count > 0 FROM pg_stat_archiver"), "t"),
+        );
+        await assert.rejects(
+          second.run(`runuser -u postgres -- sh ${STORAGE_MOUNT}/back-up.sh`),
+          /Nothing was written/,
+        );
+        await second.run("systemctl start fog-primary");
+        await waitForRetirement(sandbox, second);
+        checkTimelines(site.storage, 3);
+      },
+
+    "an ordinary run joins the returned machine again": async () => {
+      await ansible.complete();
+      await user.receive(1);
+    },
+
+    "the database archives its WAL": () => waitForArchive(sandbox, spare),
 
     "after both machines are lost, a rebuild without the confirmation is rejected": async () => {
-      await Promise.all([first.replace(), second.replace()]);
+      await Promise.all(machines.map((machine) => machine.replace()));
       await withoutChanges(() =>
         ansible.expectRejection("add -e fog_old_machines_are_off=true", "fog_rebuild"),
       );
@@ -71,7 +160,11 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
 
     "both machines are rebuilt with the same secrets": async () => {
       await ansible.complete("fog_rebuild", "fog_old_machines_are_off");
-      assert.deepEqual(await readSecrets(site), secrets);
+      const rebuilt = await readSecrets(site, spare);
+      // The URL has the database's new address.
+      assert.deepEqual(rebuilt, { ...secrets, "encoded database URL": rebuilt["encoded database URL"] });
+      secrets["encoded URL of the moved database"] = rebuilt["encoded database URL"] ?? "";
+      checkTimelines(site.storage, 4);
     },
 
     "a new wallet finds every payment": () => user.checkBalance(),
@@ -108,25 +201,55 @@ async function checkAlerts(sandbox: Sandbox, { first, second, directory }: Site)
   });
 }
 
+/** Waits until no alert is firing or pending, except for those that page no one, such as the heartbeat. */
+function waitForSilence(sandbox: Sandbox, machines: readonly Machine[]): Promise<void> {
+  return sandbox.eventually(async () => {
+    for (const machine of machines) {
+      const { data } = ALERTS.parse(JSON.parse(await machine.run("curl -fsS 127.0.0.1:9090/api/v1/alerts")));
+      const names = data.alerts
+        .filter(({ labels }) => labels.severity !== "none")
+        .map(({ labels }) => labels.alertname);
+      assert.ok(names.length === 0, `${machine.name} has the alerts ${names.join(", ")}`);
+    }
+  });
+}
+
+/** Waits until a superseded machine has stopped its database, its host and its alerts, and has kept its data. */
+function waitForRetirement(sandbox: Sandbox, machine: Machine): Promise<void> {
+  return sandbox.eventually(async () => {
+    await machine.run(
+      "ls /var/lib/postgresql/superseded/*/data/PG_VERSION && test ! -e /etc/cron.d/fog-backup",
+    );
+    const processes = await machine.run("ps -eo user:20=");
+    assert.doesNotMatch(processes, /postgres|mobilecoin|prometheus/);
+  });
+}
+
+function query(machine: Machine, sql: string): Promise<string> {
+  return machine.run(`cd / && runuser -u postgres -- psql -XAtc '${sql}'`);
+}
+
 /** Waits until every earlier commit is archived. It forces no WAL switch, because a real outage would not. */
 async function waitForArchive(sandbox: Sandbox, machine: Machine): Promise<void> {
-  const query = (sql: string) => machine.run(`cd / && runuser -u postgres -- psql -XAtc '${sql}'`);
-  const current = await query("SELECT pg_walfile_name(pg_current_wal_insert_lsn())");
+  const current = await query(machine, "SELECT pg_walfile_name(pg_current_wal_insert_lsn())");
   await sandbox.eventually(async () => {
-    const archived = await query("SELECT last_archived_wal FROM pg_stat_archiver");
+    const archived = await query(machine, "SELECT last_archived_wal FROM pg_stat_archiver");
     assert.ok(archived >= current, `expected ${current} to be archived, got ${archived}`);
   });
 }
 
 /** Returns each secret by its name. Ansible transfers files in base64, so that form of each file is included. */
-async function readSecrets({ first, directory, webhookSecret }: Site): Promise<Record<string, string>> {
+async function readSecrets(
+  { directory, webhookSecret }: Site,
+  machine: Machine,
+): Promise<Record<string, string>> {
   const url = "/etc/mobilecoin/database.url";
   const token = `${HOST_DIRECTORY}/token`;
   return {
-    "database password": new URL(await first.run(`cat ${url}`)).password,
-    "encoded database URL": await first.run(`base64 --wrap 0 ${url}`),
-    token: await first.run(`cat ${token}`),
-    "encoded token": await first.run(`base64 --wrap 0 ${token}`),
+    "database password": new URL(await machine.run(`cat ${url}`)).password,
+    "encoded database URL": await machine.run(`base64 --wrap 0 ${url}`),
+    token: await machine.run(`cat ${token}`),
+    "encoded token": await machine.run(`base64 --wrap 0 ${token}`),
     "TLS key": readFileSync(join(directory, "privkey.pem"), "utf8").split("\n")[1] ?? "",
     webhook: webhookSecret,
   };

@@ -22,6 +22,11 @@ export interface Site {
   readonly environment: Readonly<Record<string, string>>;
   readonly first: Machine;
   readonly second: Machine;
+  /** A machine at another address. It is off, and not in the inventory. */
+  readonly spare: Machine;
+  /** Rewrites the inventory with these machines. */
+  writeInventory(first: Machine, second: Machine): void;
+  pointDomainAt(machine: Machine): void;
   readonly storage: string;
   readonly network: PrivateNetwork;
   /** The directories to which the playbook moves the root key. */
@@ -51,12 +56,15 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
   const webhook = await startWebhook(sandbox, webhookSecret, join(directory, "alerts.log"));
   const network = await startPrivateNetwork(sandbox, directory);
 
-  const addMachine = async (name: string, ...aliases: string[]) => {
-    const host = await sandbox.network.addHost([name, ...aliases]);
+  const addMachine = async (name: string) => {
+    const host = await sandbox.network.addHost([name]);
     return new Machine(sandbox, handover, { name, host, storage, publicKey });
   };
-  const first = await addMachine("first", DOMAIN);
+  const first = await addMachine("first");
   const second = await addMachine("second");
+  const spare = await addMachine("spare");
+  const pointDomainAt = ({ address }: Machine) => sandbox.network.moveName(DOMAIN, address);
+  pointDomainAt(first);
   await Promise.all([first.boot(), second.boot()]);
 
   const describe = ({ address }: Machine) => ({ ansible_host: address, fog_private_address: address });
@@ -76,8 +84,11 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
     fog_tls_ca: join(directory, "ca.pem"),
     fog_install_node: false,
   };
-  const hosts = { first: describe(first), second: describe(second) };
-  writeFileSync(join(directory, "inventory.yaml"), stringify({ all: { hosts, vars } }));
+  const writeInventory = (asFirst: Machine, asSecond: Machine) => {
+    const hosts = { first: describe(asFirst), second: describe(asSecond) };
+    writeFileSync(join(directory, "inventory.yaml"), stringify({ all: { hosts, vars } }));
+  };
+  writeInventory(first, second);
 
   const environment = {
     HOME: directory,
@@ -87,7 +98,19 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
     ANSIBLE_REMOTE_TMP: "/root/.ansible/tmp",
     NODE_EXTRA_CA_CERTS: vars.fog_tls_ca,
   };
-  return { directory, environment, first, second, storage, network, keyDestinations, webhookSecret };
+  return {
+    directory,
+    environment,
+    first,
+    second,
+    spare,
+    writeInventory,
+    pointDomainAt,
+    storage,
+    network,
+    keyDestinations,
+    webhookSecret,
+  };
 }
 
 /** Creates a key, makes SSH use it inside the sandbox, and returns the public key's file. */

@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
 
 /** A network namespace and a PID namespace that containers can join, like those of a pod's pause container. */
 export interface Host {
@@ -34,6 +34,13 @@ export class Network {
     ip([], [`address add ${address}/24 dev cluster`]);
     appendFileSync(this.hostsFile, `${address} ${names.join(" ")}\n`);
     return address;
+  }
+
+  /** Makes a name resolve to another address. */
+  moveName(name: string, address: string): void {
+    const lines = readFileSync(this.hostsFile, "utf8").split("\n");
+    const others = lines.filter((line) => !line.endsWith(` ${name}`));
+    writeFileSync(this.hostsFile, `${others.join("\n")}${address} ${name}\n`);
   }
 
   /** Creates a host, and connects it to the bridge. The names resolve to its address. */
