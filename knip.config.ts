@@ -69,7 +69,6 @@ const config: KnipConfig = {
         "testkit/package/{both-packages,entry-points}.ts",
         "testkit/ledger/part-worker.ts",
         "testkit/react-native/native/main.ts",
-        "scripts/package/node-22.ts",
       ],
       project: [
         "scripts/**/*.{ts,mjs}",

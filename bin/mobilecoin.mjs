@@ -14,12 +14,8 @@ const least = engines.node.replace(">=", "");
 if (existsSync(at("scripts/run.mjs"))) {
   process.argv.splice(2, 0, "mobilecoin");
   await import(at("scripts/run.mjs").href);
-} else if (isOlder(process.versions.node, least)) {
+} else if (Number.parseInt(process.versions.node, 10) < Number(least)) {
   fail(`Node.js ${least} or later is required, but ${process.execPath} is ${process.versions.node}`);
-} else if (process.versions.node.startsWith("23.")) {
-  fail(
-    `Node.js ${least} or later is required, except 23, whose SQLite is too old; ${process.execPath} is ${process.versions.node}: upgrade to Node.js 24`,
-  );
 } else if (!existsSync(at("lib"))) {
   fail(
     "the package was installed from git but not built because npm scripts are disabled: reinstall with --no-ignore-scripts",
@@ -41,13 +37,6 @@ function findHostRelease() {
   if (path === fileURLToPath(import.meta.url)) return undefined;
   const name = readdirSync(at("..")).find((entry) => entry.startsWith("0.8."));
   return name === undefined ? undefined : at(`../${name}/`);
-}
-
-function isOlder(version, other) {
-  const [[major, minor], [otherMajor, otherMinor]] = [version, other].map((text) =>
-    text.split(".").map(Number),
-  );
-  return major < otherMajor || (major === otherMajor && minor < otherMinor);
 }
 
 function fail(message) {

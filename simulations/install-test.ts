@@ -1,7 +1,7 @@
 /**
  * `npm run simulate -- install`: follows the README's quick start verbatim, then installs and uses every form of the package
  * on the oldest and newest supported Node.js versions. It also sends payments from Bun, Deno and workerd, and checks
- * the error that is reported on Node.js 20.
+ * the error that is reported on Node.js 24.
  */
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -31,7 +31,7 @@ const USAGE = `usage: npm run -s simulate -- install [--only FORM]...
 
 Follows the README's quick start and reports how long each step takes. Then installs each form of the package in an empty
 directory, starts a devnet with its command, and pays with the README's first program. Finally, installs Bun, Deno and workerd
-(Cloudflare Workers) from npm and pays from each, and checks that Node.js 20 is rejected with a clear error. The client form installs the
+(Cloudflare Workers) from npm and pays from each, and checks that Node.js 24 is rejected with a clear error. The client form installs the
 client package with npm, pnpm, Yarn and Bun, and runs publint and arethetypeswrong on both packages.
 
   --only FORM  quick-start, file, git (the last commit), client or runtimes (default: all)
@@ -123,8 +123,8 @@ async function checkRuntimes(network: InstalledNetwork): Promise<void> {
         checkProxyOnRuntime(runtime, directory, new URL(network.url).origin),
       );
   }
-  await check("version error on Node.js 20", async () => {
-    const output = await payOver(network, { folder: directory, node: await installNode("20.19") }).catch(
+  await check("version error on Node.js 24", async () => {
+    const output = await payOver(network, { folder: directory, node: await installNode("24.24") }).catch(
       String,
     );
     if (!/requires Node\.js [\d.]+ or later/.test(output)) throw new Error(`unexpected output: ${output}`);

@@ -15,7 +15,7 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  # Runs the README's two commands in a fresh clone, starting from the oldest Node.js that the README allows.
+  # Runs the README's two commands in a fresh clone.
   quick-start:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
@@ -29,7 +29,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       # The devnet runs the commands on its standard input, and then stops.
       - name: Start the devnet and send a payment

@@ -18,7 +18,7 @@ jobs:
       # A release uses no cache, so that no earlier workflow run can influence its files.
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
           package-manager-cache: false
       - name: Check that the tag matches the version
         run: |

@@ -38,7 +38,7 @@ async function writeTimes(directory: string, blockCount: number): Promise<void> 
 async function readOutputs(provider: BlockProvider): Promise<void> {
   const reader = new OutputReader(provider);
   const height = await provider.blockCount();
-  for (let start = 0n; start < height; ) {
+  for (let start = 0n; start < height;) {
     const batches = await reader.read(start, height, OUTPUTS_PER_READ);
     start = batches.at(-1)!.blockCount;
   }
@@ -46,7 +46,7 @@ async function readOutputs(provider: BlockProvider): Promise<void> {
 
 async function readKeyImages(provider: BlockProvider): Promise<void> {
   const height = await provider.blockCount();
-  for (let start = 0n; start < height; ) {
+  for (let start = 0n; start < height;) {
     const range = await readKeyImageRange(provider, start, BLOCKS_PER_KEY_IMAGE_READ);
     const batcher = new SpendBatcher(range, start);
     for (const time of range.times) batcher.addBlock(typeof time === "number" ? time : time.timestamp);

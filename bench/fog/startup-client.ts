@@ -112,7 +112,7 @@ export async function repeatQuery(
   { size, limit, seconds }: Readonly<Record<"size" | "limit" | "seconds", number>>,
 ): Promise<number[]> {
   const times: number[] = [];
-  for (const end = performance.now() + seconds * 1000; performance.now() < end; ) {
+  for (const end = performance.now() + seconds * 1000; performance.now() < end;) {
     times.push(await query(Array.from({ length: size }, () => Math.floor(Math.random() * limit))));
   }
   return times;

@@ -132,7 +132,7 @@ describe("Two real TLS certificate chains verify against the Swift SDK's pinned 
 
   describe.each(["TestNet", "AlphaNet"])("%s", (network) => {
     const fixture = new SwiftFixture("SecCertificateTests", network);
-    const chain = fixture.strings("chainAsDerBytesBase64").map((text) => base64.decode(text));
+    const chain: Uint8Array[] = fixture.strings("chainAsDerBytesBase64").map((text) => base64.decode(text));
     const pinnedKeys = [publicKeyInfoOf(fixture.base64("intermediateCertificateBase64"))];
     const leaf = new X509Certificate(chain[0]!);
 

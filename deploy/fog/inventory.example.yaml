@@ -40,5 +40,5 @@ all:
     # fog_tls_certificate: /home/operator/fullchain.pem
     # fog_tls_key: /home/operator/privkey.pem
     # fog_tls_ca: /home/operator/ca.pem
-    # It may use a Node.js 24 that is already installed in /usr or /usr/local.
+    # It may use a Node.js 26 that is already installed in /usr or /usr/local.
     # fog_install_node: false

@@ -37,7 +37,7 @@ has_entries() {
 # Copies the measured files that the system supplies, and sets $files to their directory. A manifest measures each
 # file's path, so the directory is named after its contents, and not after the set that uses it.
 stage_system_files() {
-  node=$(command -v node) || fail "node is not on the PATH: install Node.js 24"
+  node=$(command -v node) || fail "node is not on the PATH: install Node.js 26"
   mkdir "$staging/files/new"
   install -m 755 "$node" "$staging/files/new/node"
   install -m 644 /usr/lib/x86_64-linux-gnu/libgcc_s.so.1 /usr/lib/x86_64-linux-gnu/libstdc++.so.6 "$staging/files/new"

@@ -49,7 +49,7 @@ test("wallets report the correct balance for their block count despite Fog disru
   const phones = openPhones();
   const settlePhone = async (step: ScenarioStep, { account, phone }: (typeof phones)[number]) => {
     const final = Math.min(...step.final);
-    for (let blockCount = -1; blockCount < final; ) {
+    for (let blockCount = -1; blockCount < final;) {
       const synced = await phone.sync(connection);
       blockCount = Number(synced.blockCount);
       // The Android SDK does not scan missed blocks (docs/operators/phone-sdks.md).

@@ -43,7 +43,7 @@ export class RoundTripCounter {
   }
 
   async #waitUntilIdle(): Promise<void> {
-    for (let seen = -1; seen !== this.#held.length; ) {
+    for (let seen = -1; seen !== this.#held.length;) {
       seen = this.#held.length;
       await Promise.allSettled(this.#held.map(({ response }) => response));
       await new Promise(setImmediate);

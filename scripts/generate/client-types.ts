@@ -113,7 +113,6 @@ export async function generateTypes(rpcDocument: unknown, httpDocument: unknown)
     {
       additionalProperties: false,
       bannerComment: BANNER,
-      format: false,
       ignoreMinAndMaxItems: true,
     },
   );

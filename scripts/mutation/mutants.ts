@@ -43,6 +43,7 @@ export async function createMutants(paths: readonly string[]) {
   }));
   const instrumented = await new Instrumenter(logger).instrument(files, {
     plugins: null,
+    legacyDecorators: false,
     excludedMutations: [],
     ignorers: [{ shouldIgnore: (path: SyntaxPath) => (isMessage(path) ? "message text" : undefined) }],
   });

@@ -2,7 +2,7 @@
 import { on } from "node:events";
 import { pathToFileURL } from "node:url";
 import { BroadcastChannel } from "node:worker_threads";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { inject, type RunnerTask, type RunnerTestFile, TestRunner, vi } from "vitest";
 import { startTests } from "vitest/internal/browser";
 import { CHANNEL, type Hits, type RunRequest, type RunResult } from "./messages.ts";

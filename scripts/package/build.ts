@@ -1,4 +1,4 @@
-/** The built files, keyed by `PACKAGE/PATH-IN-SRC` with forward slashes. `node-22.js` and `entries/` belong to no package. */
+/** The built files, keyed by `PACKAGE/PATH-IN-SRC` with forward slashes. `entries/` belongs to no package. */
 export interface Build {
   /** JavaScript and declarations. */
   readonly modules: ReadonlyMap<string, string>;

@@ -22,9 +22,6 @@ import { locateBuiltFile } from "./published.ts";
 import { REACT_NATIVE_MODULES } from "./react-native.ts";
 import { entriesOf, oldestEngines, readManifest, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
-/** The polyfill's path relative to the root, without its extension. */
-const NODE_22_POLYFILL = "scripts/package/node-22";
-
 /** The path of the single-file SDK bundle, for web pages that do not use a bundler. */
 const PAGE_FILE = "sdk/browser.js";
 
@@ -73,13 +70,11 @@ export async function compileWorkspace(
       ...commands,
       ...replacements,
       ...programs.filter((path) => !isEnclave(path)),
-      `${NODE_22_POLYFILL}.ts`,
     ],
     output,
   });
 
-  const builtPath = (path: string): string =>
-    path.startsWith(NODE_22_POLYFILL) ? posix.basename(path) : locateBuiltFile(path, packages);
+  const builtPath = (path: string): string => locateBuiltFile(path, packages);
   const modules = new Map<string, string>();
   const target = oldestEngines(readManifest(root));
   const commit = commitOf(root);
@@ -144,7 +139,7 @@ interface Compilation {
 
 /**
  * Compiles a source file, lowering any syntax that the oldest supported engines do not implement. tsconfig.json
- * restricts the sources to ES2024 built-ins, plus those that `node-22.ts` polyfills.
+ * restricts the sources to ES2024 built-ins, plus the disposable stacks, which only servers use.
  */
 async function javaScriptOf(
   source: string,

@@ -13,10 +13,9 @@ const wire = packageOf("wire", { ".": "./src/index.ts" });
 const ledger = packageOf("ledger", { ".": "./src/index.ts", "./store": "./src/store/index.ts" });
 const build = {
   modules: new Map([
-    ["node-22.js", "export const AsyncDisposableStack = 1;\n"],
     ["wire/index.js", 'export * from "./codec.ts";\n'],
     ["ledger/index.js", 'const program = new URL("./enclave/main.ts", import.meta.url);\n'],
-    ["ledger/store/index.js", 'import { codec } from "@mobilecoin-ts/wire";\nnew AsyncDisposableStack();\n'],
+    ["ledger/store/index.js", 'import { codec } from "@mobilecoin-ts/wire";\n'],
     [
       "ledger/store/index.d.ts",
       'import type { Server } from "node:http";\nexport type S = Server & Disposable;\n',
@@ -46,11 +45,8 @@ test("the types of the client's entry points are published whole, except for int
   ]);
 });
 
-test("files import polyfills and type libraries, and reference built entry points", () => {
+test("files import type libraries, and reference built entry points", () => {
   const files = linkBuiltFiles("/", build, [ledger]);
-  expect(files.get("ledger/store/index.js")).toMatch(
-    /^import { AsyncDisposableStack } from "\.\.\/\.\.\/node-22\.js";\n/,
-  );
   expect(files.get("ledger/store/index.d.ts")).toMatch(
     /^\/\/\/ <reference lib="esnext.disposable" \/>\n\/\/\/ <reference types="node" \/>\n/,
   );

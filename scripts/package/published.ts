@@ -5,7 +5,6 @@ import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import type { Build } from "./build.ts";
 import { DISPOSE_SYMBOLS } from "./dispose-symbols.ts";
-import { withLateBuiltins } from "./node-version.ts";
 import { ENTRIES_DIRECTORY, listPublicEntries } from "./public-entries.ts";
 import { entriesOf, SCOPE, type WorkspacePackage } from "./workspace.ts";
 
@@ -25,9 +24,6 @@ const INTERNAL_ENTRIES_DIRECTORY = "internal-entries";
 const LINK = /(\bfrom |^import |\bimport\()"(?<!^ *\* .{0,200})([^"\n]+)"/gm;
 const PROGRAM = /(\bnew URL\("\.[^"\n]+)\.ts(?=", import\.meta\.url\))/g;
 
-/** Matches the classes that `node-22.ts` provides. */
-const POLYFILLED_CLASSES = /\b(?:AsyncDisposableStack|DisposableStack|SuppressedError)\b/g;
-const POLYFILL_FILE = "node-22.js";
 /** Matches a direct use of the dispose symbols, or the helper that esbuild generates for `using`. */
 const USES_DISPOSE_SYMBOLS = /\bSymbol\.(?:asyncDispose|dispose)\b|__knownSymbol\("dispose"\)/;
 const DISPOSABLE_LIBRARY = '/// <reference lib="esnext.disposable" />\n';
@@ -111,7 +107,7 @@ export function relinkImports(text: string, relink: Relink): string {
 
 function published(path: string, text: string, relink: Relink): string {
   const linked = relinkImports(text, relink);
-  return path.endsWith(".d.ts") ? publishedDeclaration(linked) : publishedScript(path, linked);
+  return path.endsWith(".d.ts") ? publishedDeclaration(linked) : publishedScript(linked);
 }
 
 const DOC_COMMENT = /\/\*\*[\s\S]*?\*\//g;
@@ -124,14 +120,9 @@ function publishedDeclaration(text: string): string {
   return types + text.replace(LMDB_TYPES, (_, names: string) => lmdb(names));
 }
 
-function publishedScript(path: string, text: string): string {
-  const script = withLateBuiltins(text.replace(PROGRAM, "$1.js"));
-  const missingClasses = new Set(path === POLYFILL_FILE ? [] : text.match(POLYFILLED_CLASSES));
-  let prelude = "";
-  if (missingClasses.size > 0)
-    prelude += `import { ${[...missingClasses].join(", ")} } from "${pathTo(POLYFILL_FILE, path)}";\n`;
-  if (USES_DISPOSE_SYMBOLS.test(text)) prelude += `${DISPOSE_SYMBOLS}\n`;
-  return addPrelude(script, prelude);
+function publishedScript(text: string): string {
+  const script = text.replace(PROGRAM, "$1.js");
+  return USES_DISPOSE_SYMBOLS.test(text) ? addPrelude(script, `${DISPOSE_SYMBOLS}\n`) : script;
 }
 
 /** Inserts code at the start of a script, after any shebang or `"use client"` directive, which must stay first. */

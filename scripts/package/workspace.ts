@@ -56,7 +56,7 @@ export function readWorkspace(root: string): WorkspacePackage[] {
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Returns the oldest supported engines as esbuild targets, such as `node22.16` and `chrome119`. */
+/** Returns the oldest supported engines as esbuild targets, such as `node26` and `chrome119`. */
 export function oldestEngines(manifest: Manifest): string[] {
   return [`node${manifest.engines.node.replace(">=", "")}`, ...oldestBrowsers(manifest)];
 }

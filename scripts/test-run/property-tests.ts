@@ -1,5 +1,5 @@
 // Runs before every test file, and configures the property tests.
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const { MOBILECOIN_TEST_SEED = "1" } = process.env;
 const seed = Number(MOBILECOIN_TEST_SEED);

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { SeededRandom } from "../../packages/protocol/scp/src/simulator/random.ts";
 import { killLongSync, killTest } from "./kill-test.ts";

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { generateKeyPairSync, type KeyPairKeyObjectResult } from "node:crypto";
+import { generateKeyPairSync, type KeyObject } from "node:crypto";
 import { once } from "node:events";
 import { closeSync, cpSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
@@ -50,7 +50,7 @@ export interface RunningNetwork extends Disposable {
 interface NodePlan {
   readonly program: NodeProgram;
   readonly directory: string;
-  readonly keys: KeyPairKeyObjectResult;
+  readonly keys: { readonly publicKey: KeyObject; readonly privateKey: KeyObject };
   readonly clientPort: number;
   readonly peerPort: number;
   /** The port that peers connect to, which belongs to the delayed link if there is one. */

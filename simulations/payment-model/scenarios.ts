@@ -37,12 +37,7 @@ export type Feature =
   | "viewKeyHolder";
 
 export type NodeResponse =
-  | "accepted"
-  | "unreached"
-  | "lost"
-  | "rejected"
-  | "rejected for now"
-  | "output exists";
+  "accepted" | "unreached" | "lost" | "rejected" | "rejected for now" | "output exists";
 
 export interface Scenario {
   readonly name: string;

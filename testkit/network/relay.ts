@@ -67,7 +67,7 @@ export async function startRelay(
       const delay = createDelayQueue(roundTripMs / 2, connectMs);
       const sliceBytes = Math.min(Math.ceil(bytesPerSecond / SLICES_PER_SECOND), MAX_SLICE_BYTES);
       sockets.add(from);
-      from.on("data", (chunk) => {
+      from.on("data", (chunk: Buffer) => {
         if (isSilent()) return;
         for (let start = 0; start < chunk.length; start += sliceBytes) {
           const slice = chunk.subarray(start, start + sliceBytes);

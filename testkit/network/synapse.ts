@@ -121,7 +121,7 @@ export class MatrixUser {
   /** Returns all of a room's events, newest first. */
   async listEvents(room: string): Promise<MatrixEvent[]> {
     const events: MatrixEvent[] = [];
-    for (let from = ""; ; ) {
+    for (let from = ""; ;) {
       const page = pageSchema.parse(
         await this.call("GET", `/rooms/${room}/messages?dir=b&limit=1000${from}`),
       );

@@ -27,7 +27,7 @@ export async function nodeVersions(): Promise<NodeVersions> {
   return { oldest, pinned: dirname(process.execPath) };
 }
 
-/** Installs a Node.js version such as "22.16" into `.state`, once, and returns the directory of its executable. */
+/** Installs a Node.js version such as "26" or "24.24" into `.state`, once, and returns the directory of its executable. */
 export async function installNode(version: string): Promise<string> {
   const installed = await buildOnce(join(root, `.state/node-${version}`), "installed", async (directory) => {
     const manifest = { private: true, allowScripts: { node: true } };

@@ -151,7 +151,7 @@ export function runSeeds<Run extends SeedRun>(simulation: SeedSweep<Run>): void 
       tally(run);
       feed(worker);
     });
-    worker.on("error", (error) => {
+    worker.on("error", (error: Error) => {
       const seed = running.get(worker) ?? first;
       process.stderr.write(
         `${simulation.command}: seed ${seed} crashed: ${error.stack}\n${formatRepeat(simulation, seed)}\n`,

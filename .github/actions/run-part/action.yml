@@ -15,7 +15,7 @@ runs:
   steps:
     - uses: actions/setup-node@v5
       with:
-        node-version: 24
+        node-version: 26
         cache: npm
     # .ci/run decides which programs a part needs, and installs Helm 4, Caddy, Compose and Kubernetes with micromamba.
     - uses: mamba-org/setup-micromamba@v3

@@ -108,7 +108,7 @@
       problem: Nothing is mounted at {{ fog_backup_storage }}, so backups would stay on this machine. Mount the storage.
     - subject: Node.js
       holds: "{{ fog_install_node | default(true) | bool or fog_machine.has_node }}"
-      problem: Install Node.js 24 and npm in /usr or /usr/local, or remove fog_install_node from the inventory.
+      problem: Install Node.js 26 and npm in /usr or /usr/local, or remove fog_install_node from the inventory.
     - subject: memory
       holds: "{{ fog_machine.memory_bytes >= fog_memory_bytes }}"
       problem: >-

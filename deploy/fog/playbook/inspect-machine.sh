@@ -21,7 +21,7 @@ is_other_running() {
   [ -d /etc/mobilecoin/primary ] && timeout 3 bash -c 'head -n 1 <"/dev/tcp/$0/8432"' "$other" | grep -q ^running
 }
 has_node() {
-  node --version | grep -q '^v24\.' && npm prefix --global | grep -qxE '/usr(/local)?'
+  node --version | grep -q '^v26\.' && npm prefix --global | grep -qxE '/usr(/local)?'
 }
 # A blank machine has the settings and the enclaves of its backup.
 read_backup() { [ ! -f "$backup" ] || tar --extract --to-stdout --file "$backup" "./$1" 2>/dev/null || true; }

@@ -45,7 +45,7 @@
   vars:
     fog_packages: "{{ ['ca-certificates', 'curl', 'openssl', 'gettext-base', 'haproxy'] + ([] if fog_tls_certificate is defined else ['certbot']) }}"
 
-- name: Install Node.js 24 from NodeSource
+- name: Install Node.js 26 from NodeSource
   when: fog_install_node | default(true) | bool
   block:
     - name: Download NodeSource's key
@@ -56,11 +56,11 @@
     - name: Add NodeSource's repository
       ansible.builtin.copy:
         content: |
-          deb [signed-by=/usr/share/keyrings/nodesource.asc] https://deb.nodesource.com/node_24.x nodistro main
+          deb [signed-by=/usr/share/keyrings/nodesource.asc] https://deb.nodesource.com/node_26.x nodistro main
         dest: /etc/apt/sources.list.d/nodesource.list
         mode: "0644"
     - name: Install Node.js
-      ansible.builtin.apt: { name: nodejs>=24, update_cache: true }
+      ansible.builtin.apt: { name: nodejs>=26, update_cache: true }
       when: not fog_machine.has_node
 
 - name: Install the release, its user and its service

@@ -16,19 +16,17 @@ export async function compileSources(root: string): Promise<PackageFiles> {
   );
   const options = {
     loader: "ts",
-    target: "node22",
+    target: "node26",
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
   } as const;
   const entries = globSync(`${ENTRIES_DIRECTORY}/**/*.ts`, { cwd: root }).map(
     (path) => [builtPath(path.replaceAll("\\", "/")), path] as const,
   );
   const modules = await Promise.all(
-    [...paths, ...entries, ["node-22.js", "scripts/package/node-22.ts"] as const].map(
-      async ([path, source]) => {
-        const { code } = await transform(readFileSync(join(root, source), "utf8"), options);
-        return [path, code] as const;
-      },
-    ),
+    [...paths, ...entries].map(async ([path, source]) => {
+      const { code } = await transform(readFileSync(join(root, source), "utf8"), options);
+      return [path, code] as const;
+    }),
   );
   return linkBuiltFiles(root, { modules: new Map(modules), verbatim: new Map() }, packages);
 }

@@ -76,7 +76,7 @@ const isCarry = ({ definition }: Atom) => definition.kind === "quotient" && !isC
 function deriveFacts(carry: Atom, value: bigint): Integer[] {
   const facts: Integer[] = [];
   let [numerator, shift] = [fromAtom(carry), 0];
-  for (let link: Atom | undefined = carry; link?.definition.kind === "quotient"; ) {
+  for (let link: Atom | undefined = carry; link?.definition.kind === "quotient";) {
     const { dividend, shift: step } = link.definition;
     numerator = add(scale(subtract(numerator, fromAtom(link)), powerOfTwo(step)), dividend);
     shift += step;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CurveKernel } from "../curve/kernel.ts";
 import { Proof } from "../curve/proof.ts";
@@ -144,7 +144,7 @@ describe("symbolic steps agree with steps on known values", () => {
     operands: fc.array(fc.nat(), { minLength: 3, maxLength: 3 }),
   });
 
-  it("in random programs", () => {
+  it("in random programs", async () => {
     let checks = 0;
     const program = fc.record({
       seed: fc.nat(),
@@ -153,7 +153,7 @@ describe("symbolic steps agree with steps on known values", () => {
       constants: fc.array(bound, { minLength: 2, maxLength: 4 }),
       steps: fc.array(step, { minLength: 30, maxLength: 30 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(program, ({ seed, width, inputs, constants, steps }) => {
         const domain = new CheckedDomain(seed);
         const words: Word<Symbolic>[] = [

@@ -147,7 +147,7 @@ export function add(x: Integer, y: Integer): Integer {
 
 function mergeTerms(a: readonly Term[], b: readonly Term[]): Term[] {
   const terms: Term[] = [];
-  for (let i = 0, j = 0; i < a.length || j < b.length; ) {
+  for (let i = 0, j = 0; i < a.length || j < b.length;) {
     const order = i === a.length ? 1 : j === b.length ? -1 : a[i]!.atom.id - b[j]!.atom.id;
     if (order !== 0) terms.push(order < 0 ? a[i++]! : b[j++]!);
     else {

@@ -4,6 +4,7 @@ import {
   connect,
   createServer as createHttp2Server,
   type IncomingHttpHeaders,
+  type ServerHttp2Stream,
 } from "node:http2";
 import { createServer as createTlsServer } from "node:tls";
 import type { ManifestOf } from "../../../testkit/kubernetes/manifests.ts";
@@ -48,7 +49,9 @@ export class IngressController {
       else
         forwardPlain(request, response, this.#choose(ingress, { ...request.headers, ":path": request.url }));
     });
-    const http2 = createHttp2Server().on("stream", (stream, headers) => forwardHttp2(stream, headers, route));
+    const http2 = createHttp2Server().on("stream", (stream: ServerHttp2Stream, headers) =>
+      forwardHttp2(stream, headers, route),
+    );
     const options = {
       cert: secret.get("tls.crt"),
       key: secret.get("tls.key"),

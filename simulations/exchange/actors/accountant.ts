@@ -21,7 +21,7 @@ export async function collectStatements(world: World): Promise<void> {
   const random = world.newRandom();
   const blockCount = Number(world.network.ledger.blockCount);
   for (const party of EXCHANGE_ACCOUNTS) {
-    for (let first = 0; first < blockCount; ) {
+    for (let first = 0; first < blockCount;) {
       const last = Math.min(first + random.below(Math.ceil(blockCount / 3)), blockCount - 1);
       const path = `/statement?account_id=${world.accountIds.get(party)}&from=${first}&to=${last}`;
       const {

@@ -79,7 +79,7 @@ function isDer([tag, length = 0]: Uint8Array): boolean {
 
 function parseDerCertificates(bytes: Uint8Array): X509Certificate[] {
   const certificates: X509Certificate[] = [];
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const certificate = new X509Certificate(bytes.subarray(offset));
     certificates.push(certificate);
     offset += certificate.raw.length;

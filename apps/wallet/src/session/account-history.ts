@@ -170,7 +170,7 @@ export class AccountHistory {
       return true;
     };
     try {
-      for (let isDone = false; !isDone; ) isDone = await this.#updates.run(readPage);
+      for (let isDone = false; !isDone;) isDone = await this.#updates.run(readPage);
     } catch (error) {
       this.#hasFailed.value = true;
       throw error;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { aesGcm, nativeAesGcm, portableAesGcm } from "./aes-gcm.ts";
 
@@ -10,8 +10,8 @@ test("uses the native implementation in Node.js", () => {
   expect(aesGcm).not.toBe(portableAesGcm);
 });
 
-test("both implementations produce the same bytes, decrypt each other's output and reject tampering", () => {
-  fc.assert(
+test("both implementations produce the same bytes, decrypt each other's output and reject tampering", async () => {
+  await fc.assert(
     fc.property(
       bytes(32),
       bytes(12),

@@ -1,5 +1,5 @@
 import { blake2b } from "@noble/hashes/blake2.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import * as portable from "./blake2b-kernel.react-native.ts";
 import * as kernel from "./blake2b-kernel.ts";
@@ -24,18 +24,18 @@ describe.each([
     }
   });
 
-  test("does not depend on how the message is split", () => {
-    fc.assert(
+  test("does not depend on how the message is split", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 300 })), (parts) => {
         expect(blake2bOfParts(32, parts)).toEqual(blake2bOfParts(32, [concat(...parts)]));
       }),
     );
   });
 
-  test("computes the same Merkle root as hashing node by node", () => {
+  test("computes the same Merkle root as hashing node by node", async () => {
     const hash = fc.uint8Array({ minLength: 32, maxLength: 32 });
     const levels = fc.array(fc.record({ sibling: hash, isLeft: fc.boolean() }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), hash, levels, (tag, leaf, path) => {
         const expected = path.reduce(
           (node, { sibling, isLeft }) =>

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   bytesToHex,
@@ -18,8 +18,8 @@ import { CryptoError } from "./error.ts";
 const u64 = fc.bigInt({ min: 0n, max: 2n ** 64n - 1n });
 
 describe("integers", () => {
-  test("round-trip in both byte orders", () => {
-    fc.assert(
+  test("round-trip in both byte orders", async () => {
+    await fc.assert(
       fc.property(u64, (value) => {
         expect(readU64le(u64le(value))).toBe(value);
         expect(readU64be(u64be(value))).toBe(value);
@@ -46,8 +46,8 @@ describe("integers", () => {
 });
 
 describe("comparison", () => {
-  test("equality is consistent with ordering", () => {
-    fc.assert(
+  test("equality is consistent with ordering", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), fc.uint8Array(), (a, b) => {
         expect(equalBytes(a, b)).toBe(compareBytes(a, b) === 0);
         expect(Math.sign(compareBytes(a, b))).toBe(-Math.sign(compareBytes(b, a)) + 0);
@@ -55,8 +55,8 @@ describe("comparison", () => {
     );
   });
 
-  test("detects a single-bit difference anywhere in short and long byte strings", () => {
-    fc.assert(
+  test("detects a single-bit difference anywhere in short and long byte strings", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 400 }), fc.nat(), (bytes, bit) => {
         expect(equalBytes(bytes, bytes.slice())).toBe(true);
         const tampered = bytes.slice();
@@ -74,8 +74,8 @@ describe("comparison", () => {
 });
 
 describe("hex", () => {
-  test("round trips", () => {
-    fc.assert(
+  test("round trips", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(hexToBytes(bytesToHex(bytes))).toEqual(bytes);
         expect(hexToBytes(bytesToHex(bytes).toUpperCase())).toEqual(bytes);
@@ -94,9 +94,9 @@ describe("hex", () => {
   });
 });
 
-test("UTF-8 and hex encoding match the platform for short and long input", () => {
+test("UTF-8 and hex encoding match the platform for short and long input", async () => {
   const ascii = fc.string({ maxLength: 80, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(ascii, fc.string({ unit: "binary", maxLength: 2 }), (start, end) => {
       const bytes = utf8(start + end);
       expect(bytes).toEqual(new TextEncoder().encode(start + end));

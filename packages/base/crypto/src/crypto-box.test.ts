@@ -1,5 +1,5 @@
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { concat } from "./bytes.ts";
 import {
@@ -16,8 +16,8 @@ const privateKey = Scalar.fromBigInt(12345n);
 const publicKey = Point.multiplyBase(privateKey);
 
 describe("crypto box", () => {
-  test("decrypts what it encrypted", () => {
-    fc.assert(
+  test("decrypts what it encrypted", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (plaintext) => {
         const box = cryptoBoxEncrypt(publicKey, plaintext);
         expect(box.length).toBe(plaintext.length + CRYPTO_BOX_FOOTER_LENGTH);
@@ -75,9 +75,9 @@ describe("crypto box", () => {
     expectError(concat(new Uint8Array(3), Uint8Array.of(1), box.slice(4)), "Key");
   });
 
-  test("returns a result or throws a typed error for any input", () => {
+  test("returns a result or throws a typed error for any input", async () => {
     const footer = cryptoBoxEncrypt(publicKey, new Uint8Array(0));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120 }), fc.boolean(), (bytes, withFooter) => {
         try {
           const input = withFooter ? concat(bytes, footer) : bytes;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bytesToHex, concat, u64le, utf8 } from "./bytes.ts";
 import { createDigestTemplate, d, digest32, digestTemplate } from "./digestible.ts";
@@ -186,7 +186,7 @@ test("accepts names of up to ten thousand bytes, and the next digest is still co
   expect(hex("r", nested(6_000), 1n)).toBe(bytesToHex(transcript.challenge("digest32", 32)));
 });
 
-test("bytesOf produces the same digest as bytes at any length", () => {
+test("bytesOf produces the same digest as bytes at any length", async () => {
   const structOf = (data: Digestible<Uint8Array>) =>
     d.struct<{ id: bigint; data: Uint8Array; key: Uint8Array }>("S", [
       ["id", d.u64],
@@ -197,7 +197,7 @@ test("bytesOf produces the same digest as bytes at any length", () => {
   const bytes = fc
     .oneof(fc.constantFrom(0, 31, 32, 33, 11_000), fc.nat(70))
     .map((length) => new Uint8Array(length).fill(length));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), bytes, bytes, (id, data, key) => {
       expect(hex("r", usual, { id, data, key })).toBe(hex("r", any, { id, data, key }));
     }),
@@ -250,12 +250,12 @@ describe("types", () => {
     );
   });
 
-  test("different values have different digests", () => {
+  test("different values have different digests", async () => {
     const schema = d.list(d.pair(d.str, d.option(d.i16)));
     const values = fc.array(
       fc.tuple(fc.string(), fc.option(fc.integer({ min: -32768, max: 32767 }), { nil: undefined })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(values, values, (a, b) => {
         expect(hex("t", schema, a) === hex("t", schema, b)).toBe(JSON.stringify(a) === JSON.stringify(b));
       }),

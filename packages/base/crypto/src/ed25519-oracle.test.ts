@@ -1,6 +1,6 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { sha512 } from "@noble/hashes/sha2.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { bytesToHex, concat, hexToBytes } from "./bytes.ts";
 import { ed25519PublicKey, ed25519Sign, ed25519VerifyStrict } from "./ed25519.ts";
@@ -26,8 +26,8 @@ function agreedVerdict(publicKey: Uint8Array, message: Uint8Array, signature: Ui
 
 const thirtyTwo = fc.uint8Array({ minLength: 32, maxLength: 32 });
 
-test("matches OpenSSL for key derivation, signing and verification of modified signatures", () => {
-  fc.assert(
+test("matches OpenSSL for key derivation, signing and verification of modified signatures", async () => {
+  await fc.assert(
     fc.property(
       thirtyTwo,
       fc.uint8Array({ maxLength: 300, size: "max" }),
@@ -47,7 +47,7 @@ test("matches OpenSSL for key derivation, signing and verification of modified s
   );
 });
 
-test("accepts the same points as the library", () => {
+test("accepts the same points as the library", async () => {
   const isPoint = (bytes: Uint8Array): boolean => {
     try {
       Point.fromBytes(bytes, true);
@@ -58,7 +58,7 @@ test("accepts the same points as the library", () => {
   };
   const edges = [0n, 1n, P - 1n, ...Array.from({ length: 19 }, (_, i) => P + BigInt(i))];
   const examples = edges.flatMap((y): [Uint8Array<ArrayBuffer>][] => [[le32(y)], [le32(y + 2n ** 255n)]]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(thirtyTwo, fc.constant(le32(2n))),
       (bytes) => isEd25519Point(bytes) === isPoint(bytes),

@@ -1,6 +1,6 @@
 import { ed25519 } from "@noble/curves/ed25519.js";
 import { sha512 } from "@noble/hashes/sha2.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bytesToHex, concat, hexToBytes, utf8 } from "./bytes.ts";
 import { checkEd25519PublicKey, ed25519PublicKey, ed25519Sign, ed25519VerifyStrict } from "./ed25519.ts";
@@ -46,8 +46,8 @@ describe("Ed25519", () => {
     expect(ed25519VerifyStrict(publicKey, message, signature)).toBe(true);
   });
 
-  test("rejects the wrong message, key or signature", () => {
-    fc.assert(
+  test("rejects the wrong message, key or signature", async () => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ minLength: 32, maxLength: 32 }),
         fc.uint8Array(),

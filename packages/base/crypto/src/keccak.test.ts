@@ -1,6 +1,6 @@
 import { keccakP } from "@noble/hashes/sha3.js";
 import { swap32IfBE } from "@noble/hashes/utils.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { bytesToHex } from "./bytes.ts";
 import * as portable from "./keccak.react-native.ts";
@@ -29,8 +29,8 @@ test("matches the published permutation of the zero state (first lanes)", () => 
   );
 });
 
-test("agrees with the library on any state", () => {
-  fc.assert(
+test("agrees with the library on any state", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: STATE_LENGTH, maxLength: STATE_LENGTH }), (state) => {
       const words = swap32IfBE(new Uint32Array(state.slice().buffer));
       keccakP(words);
@@ -56,9 +56,9 @@ test("absorbs and pads blocks like the React Native implementation", () => {
   expect(kernel.memory.slice(0, STATE_LENGTH)).toEqual(permuted(added));
 });
 
-test("frames operations of any length like the React Native implementation", () => {
+test("frames operations of any length like the React Native implementation", async () => {
   const operations = fc.array(fc.record({ length: fc.nat(400), isMeta: fc.boolean() }), { maxLength: 25 });
-  fc.assert(
+  await fc.assert(
     fc.property(operations, fc.nat(BLOCK_LENGTH - 1), (all, position) => {
       const start = new Uint8Array(BLOCKS_END);
       start[BEGIN_ADDRESS] = position;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { ed25519PublicKey } from "./ed25519.ts";
 import { CryptoError } from "./error.ts";
@@ -77,8 +77,8 @@ describe.each(forms)("DER of $name", ({ content, length, encode, decode, invalid
     expect(() => encode(content.slice(1))).toThrow(expect.objectContaining({ code: "LengthMismatch" }));
   });
 
-  test("decodes or throws a typed error for any input", () => {
-    fc.assert(
+  test("decodes or throws a typed error for any input", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: length, maxLength: length }), (bytes) => {
         try {
           expect(encode(decode(bytes))).toEqual(bytes);
@@ -106,8 +106,8 @@ test("fingerprints hash the entire DER encoding", () => {
 });
 
 describe("PEM", () => {
-  test("round trips", () => {
-    fc.assert(
+  test("round trips", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const text = encodePem("PRIVATE KEY", bytes);
         expect(decodePem("PRIVATE KEY", text)).toEqual(bytes);

@@ -1,13 +1,13 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { u64le, utf8 } from "./bytes.ts";
 import { CryptoError } from "./error.ts";
 import { MessageCipher, MessageNonce, TypedMessageCipher } from "./message-cipher.ts";
 
 describe("MessageCipher", () => {
-  test("decrypts its own messages", () => {
+  test("decrypts its own messages", async () => {
     const cipher = new MessageCipher();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array(), (plaintext) => {
         const message = cipher.encrypt(plaintext);
         expect(message.length).toBe(plaintext.length + 16 + 8 + 12);

@@ -1,5 +1,5 @@
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bytesToHex, hexToBytes, utf8 } from "./bytes.ts";
 import { parseSchnorrkelSignature, schnorrkelSign, schnorrkelVerify } from "./schnorrkel.ts";
@@ -18,8 +18,8 @@ describe("Schnorrkel", () => {
     );
   });
 
-  test("verifies what it signed and nothing else", () => {
-    fc.assert(
+  test("verifies what it signed and nothing else", async () => {
+    await fc.assert(
       fc.property(
         fc.bigInt({ min: 1n, max: 2n ** 250n }),
         fc.string(),

@@ -62,7 +62,7 @@ function write(bytes: Uint8Array): void {
     moveTo(end + bytes.length);
     return;
   }
-  for (let read = 0; read < bytes.length; ) {
+  for (let read = 0; read < bytes.length;) {
     if (end === BLOCKS_END) absorbAll();
     const taken = Math.min(bytes.length - read, BLOCKS_END - end);
     memory.set(bytes.subarray(read, read + taken), end);
@@ -102,7 +102,7 @@ function closeBlock(position: number): void {
  * or overwrites them. No input is XORed into these bytes.
  */
 function replaceState(length: number, replace: (part: Uint8Array, offset: number) => void): void {
-  for (let offset = 0; offset < length; ) {
+  for (let offset = 0; offset < length;) {
     const position = end - BLOCKS_ADDRESS;
     const taken = Math.min(BLOCK_LENGTH - position, length - offset);
     replace(memory.subarray(position, position + taken), offset);
@@ -248,7 +248,7 @@ export class Strobe128 {
    */
   appendRecords(messages: Uint8Array, offsets: readonly number[], records: Uint8Array): void {
     const words = new DataView(records.buffer, records.byteOffset, records.length);
-    for (let read = 0; read < records.length; ) {
+    for (let read = 0; read < records.length;) {
       const start = this.#take(messages.length);
       memory.set(messages, start);
       for (let i = 0; i < offsets.length; i++, read += 4) {

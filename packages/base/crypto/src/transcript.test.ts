@@ -1,5 +1,5 @@
 import { keccakP } from "@noble/hashes/sha3.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { bytesToHex, concat, u32le, u64le, utf8 } from "./bytes.ts";
 import { memory } from "./keccak.ts";
@@ -15,8 +15,8 @@ describe("Transcript", () => {
     );
   });
 
-  test("treats string labels and integers the same as their byte encodings", () => {
-    fc.assert(
+  test("treats string labels and integers the same as their byte encodings", async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: "grapheme" }),
         fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
@@ -33,8 +33,8 @@ describe("Transcript", () => {
     );
   });
 
-  test("is sensitive to message boundaries and accepts any message length", () => {
-    fc.assert(
+  test("is sensitive to message boundaries and accepts any message length", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 600 }), fc.nat(), (message, seed) => {
         const cut = seed % message.length;
         const whole = new Transcript("t");
@@ -179,8 +179,8 @@ describe("messages of any length, in any order", () => {
     { maxLength: 12 },
   );
 
-  test("match the specification, even when two transcripts are interleaved and cloned", () => {
-    fc.assert(
+  test("match the specification, even when two transcripts are interleaved and cloned", async () => {
+    await fc.assert(
       fc.property(steps, (all) => {
         const plain = [new PlainTranscript(utf8("a")), new PlainTranscript(utf8("b"))];
         const transcripts = [new Transcript("a"), new Transcript("b")];

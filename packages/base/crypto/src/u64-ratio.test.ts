@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareU64Ratios, mulRoundDown, mulRoundUp, u64Ratio } from "./u64-ratio.ts";
 
@@ -20,8 +20,8 @@ test("returns undefined for a zero denominator or a product that overflows 64 bi
   expect(() => u64Ratio(MAX + 1n, 1n)).toThrow(expect.objectContaining({ code: "IntegerOutOfRange" }));
 });
 
-test("rounding brackets the exact value", () => {
-  fc.assert(
+test("rounding brackets the exact value", async () => {
+  await fc.assert(
     fc.property(
       u64,
       u64.filter((n) => n > 0n),

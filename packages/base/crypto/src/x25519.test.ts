@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { bytesToHex, hexToBytes } from "./bytes.ts";
 import { nativeX25519, portableX25519, x25519PublicKey, x25519SharedSecret } from "./x25519.ts";
@@ -35,10 +35,10 @@ test("checks lengths only", () => {
   expect(x25519SharedSecret(new Uint8Array(32), new Uint8Array(32).fill(0xff)).length).toBe(32);
 });
 
-test("the OpenSSL and portable implementations produce the same bytes", () => {
+test("the OpenSSL and portable implementations produce the same bytes", async () => {
   const key = fc.uint8Array({ minLength: 32, maxLength: 32 });
   const native = nativeX25519()!;
-  fc.assert(
+  await fc.assert(
     fc.property(key, key, (privateKey, publicKey) => {
       expect(native.publicKey(privateKey)).toEqual(portableX25519.publicKey(privateKey));
       expect(native.sharedSecret(privateKey, publicKey)).toEqual(

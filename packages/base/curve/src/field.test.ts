@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { kernelForms } from "./testing/kernel-forms.ts";
 
@@ -128,8 +128,8 @@ describe.each(kernelForms)("field arithmetic of the kernel %s", (_name, form) =>
     return [value(0), value(1), value(2), value(3)];
   }
 
-  it("doubles, adds, subtracts and negates", () => {
-    fc.assert(
+  it("doubles, adds, subtracts and negates", async () => {
+    await fc.assert(
       fc.property(point, point, (first, second) => {
         put(p, first);
         put(q, second);
@@ -156,10 +156,10 @@ describe.each(kernelForms)("field arithmetic of the kernel %s", (_name, form) =>
     );
   });
 
-  it("adds to buckets and sums them", () => {
+  it("adds to buckets and sums them", async () => {
     const digit = fc.integer({ min: -7, max: 7 });
     const whole = point.filter(([, , , z]) => z !== 0n);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(whole, digit), { minLength: 1, maxLength: 5 }), (products) => {
         const n = products.length;
         const list = new Uint32Array(kernel.memory.buffer, at + 4096, 2 * n);

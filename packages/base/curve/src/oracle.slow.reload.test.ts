@@ -1,5 +1,5 @@
 import { ed25519, ristretto255, ristretto255_hasher } from "@noble/curves/ed25519.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type * as Curve from "./index.ts";
 import { curveWith, kernelForms, restoreForms } from "./testing/kernel-forms.ts";
@@ -59,14 +59,13 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     runs: number,
     arbitraries: { [K in keyof Ts]: fc.Arbitrary<Ts[K]> },
     run: (...values: Ts) => void,
-  ): void => {
+  ): Promise<void> =>
     fc.assert(
-      fc.property(...arbitraries, (...values) => {
+      fc.property(fc.tuple<Ts>(...arbitraries), (values) => {
         run(...values);
       }),
       { numRuns: runs / 2 },
     );
-  };
 
   /** The same point in this package and in the oracle. */
   const both = (bytes: Uint8Array) => {
@@ -74,8 +73,8 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     return { mine: curve.Point.fromUniformBytes(bytes), theirs };
   };
 
-  it("adds, subtracts, multiplies, negates and inverts scalars", () => {
-    check(300, [scalarValue, scalarValue, scalarValue], (a, b, c) => {
+  it("adds, subtracts, multiplies, negates and inverts scalars", async () => {
+    await check(300, [scalarValue, scalarValue, scalarValue], (a, b, c) => {
       const { Scalar } = curve;
       const x = Scalar.fromBigInt(a);
       const y = Scalar.fromBigInt(b);
@@ -97,7 +96,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     });
   });
 
-  it("reduces 32-byte and 64-byte scalars, and rejects non-canonical ones", () => {
+  it("reduces 32-byte and 64-byte scalars, and rejects non-canonical ones", async () => {
     const { Scalar } = curve;
     const edges = [
       new Uint8Array(64),
@@ -106,7 +105,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
       Uint8Array.from([...bytesOf(ORDER - 1n), ...new Uint8Array(32)]),
       Uint8Array.from([...new Uint8Array(32), ...new Uint8Array(32).fill(255)]),
     ];
-    check(500, [fc.oneof(fc.constantFrom(...edges), wide)], (bytes) => {
+    await check(500, [fc.oneof(fc.constantFrom(...edges), wide)], (bytes) => {
       expect(Scalar.fromBytesWide(bytes).toBigInt()).toBe(bigintOf(bytes) % ORDER);
       const half = bytes.slice(0, 32);
       expect(Scalar.fromBytesModOrder(half).toBigInt()).toBe(bigintOf(half) % ORDER);
@@ -125,8 +124,8 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     expect(Scalar.fromBigInt(ORDER + 5n).toBigInt()).toBe(5n);
   });
 
-  it("maps to points, encodes them and applies group operations", () => {
-    check(60, [wide, wide], (first, second) => {
+  it("maps to points, encodes them and applies group operations", async () => {
+    await check(60, [wide, wide], (first, second) => {
       const { Point } = curve;
       const p = both(first);
       const q = both(second);
@@ -150,8 +149,8 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     });
   });
 
-  it("multiplies points with every method", () => {
-    check(40, [wide, scalarValue, scalarValue], (bytes, a, b) => {
+  it("multiplies points with every method", async () => {
+    await check(40, [wide, scalarValue, scalarValue], (bytes, a, b) => {
       const { FixedBase, Point, PointVector, Scalar } = curve;
       const { mine, theirs } = both(bytes);
       const x = Scalar.fromBigInt(a);
@@ -183,7 +182,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     });
   });
 
-  it("computes a ring step's three sums, both alone and paired with another ring", () => {
+  it("computes a ring step's three sums, both alone and paired with another ring", async () => {
     const kinds = ["random", "identity", "opposite", "cancelling"] as const;
     const member = fc.tuple(wide, scalarValue, scalarValue, scalarValue, fc.constantFrom(...kinds));
     type Member = typeof member extends fc.Arbitrary<infer T> ? T : never;
@@ -231,7 +230,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
       expect(steps(a.encoded, { ...b.encoded, commitment: odd })).toEqual([a.sums, undefined]);
       expect(steps({ ...a.encoded, key: new Uint8Array(33) })).toEqual([undefined]);
     };
-    check(20, [member, member], compare);
+    await check(20, [member, member], compare);
     const bytes = new Uint8Array(64).fill(7);
     compare([bytes, 0n, 0n, 0n, "random"], [bytes, ORDER - 1n, ORDER - 1n, 1n, "opposite"]);
     compare([bytes, 5n, 0n, 0n, "cancelling"], [bytes, 0n, 1n, 0n, "identity"]);
@@ -284,7 +283,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
     }
   });
 
-  it("decodes exactly what the oracle decodes", () => {
+  it("decodes exactly what the oracle decodes", async () => {
     const { Point } = curve;
     const near = fc.tuple(wide, fc.nat({ max: 255 })).map(([bytes, bit]) => {
       const encoding = both(bytes).mine.encode();
@@ -292,7 +291,7 @@ describe.each(kernelForms)("the kernel %s", (_name, form) => {
       return encoding;
     });
     const candidates = fc.oneof(near, fc.uint8Array({ minLength: 32, maxLength: 32 }));
-    check(200, [candidates, candidates], (first, second) => {
+    await check(200, [candidates, candidates], (first, second) => {
       const expected = [first, second].map((bytes) => {
         try {
           return OraclePoint.fromBytes(bytes).toBytes();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { CurveError, ORDER, Scalar, ScalarVector } from "./index.ts";
 
@@ -14,8 +14,8 @@ const vectorOf = (all: readonly bigint[]): ScalarVector =>
 const valuesOf = (vector: ScalarVector): bigint[] => vector.toScalars().map((s) => s.toBigInt());
 
 describe("ScalarVector", () => {
-  it("adds, subtracts and multiplies element-wise", () => {
-    fc.assert(
+  it("adds, subtracts and multiplies element-wise", async () => {
+    await fc.assert(
       fc.property(pairs, (all) => {
         using a = vectorOf(all.map(([x]) => x));
         using b = vectorOf(all.map(([, y]) => y));
@@ -36,8 +36,8 @@ describe("ScalarVector", () => {
     );
   });
 
-  it("scales, shifts, inverts and reverses", () => {
-    fc.assert(
+  it("scales, shifts, inverts and reverses", async () => {
+    await fc.assert(
       fc.property(values, value, (all, v) => {
         using a = vectorOf(all);
         const s = Scalar.fromBigInt(v);

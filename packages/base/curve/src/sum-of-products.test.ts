@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import {
   CurveError,
@@ -95,12 +95,12 @@ describe("sums of products", () => {
     expect(Point.multiMultiplyPublic([], []).isIdentity()).toBe(true);
   });
 
-  it("select points by bit", () => {
+  it("select points by bit", async () => {
     const zeros = randomPoints(20);
     const ones = randomPoints(20);
     using zeroVector = PointVector.from(zeros);
     using oneVector = PointVector.from(ones);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 20, maxLength: 20, max: 1 }), (bits) => {
         let sum = Point.IDENTITY;
         for (const [i, bit] of bits.entries()) sum = sum.add(bit === 1 ? ones[i]! : zeros[i]!);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { decodeText } from "./decode-text.ts";
 import { DocumentError } from "./error.ts";
@@ -22,11 +22,11 @@ function errorOf(bytes: Uint8Array, options?: Parameters<typeof decodeText>[1]):
 }
 
 describe("decodeText", () => {
-  it("decodes every supported encoding", () => {
+  it("decodes every supported encoding", async () => {
     const text = fc.array(
       fc.string({ unit: fc.constantFrom(...'{}[]":,=#ab01 \r\n\t', "é", "ж", "語", "😀", "\uFFFD") }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (words) => {
         const file = words.join("");
         const marked = `\uFEFF${file}`;

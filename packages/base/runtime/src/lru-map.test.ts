@@ -1,9 +1,9 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LruMap } from "./lru-map.ts";
 
-test("evicts the least recently used entry first", () => {
-  fc.assert(
+test("evicts the least recently used entry first", async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 4 }),
       fc.array(fc.record({ set: fc.boolean(), key: fc.integer({ min: 0, max: 6 }) })),

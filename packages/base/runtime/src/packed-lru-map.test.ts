@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LruMap } from "./lru-map.ts";
 import { PackedLruMap } from "./packed-lru-map.ts";
@@ -6,9 +6,9 @@ import { PackedLruMap } from "./packed-lru-map.ts";
 /** Returns a key whose hash is shared with other keys, so that chains form. */
 const keyOf = (id: number) => Uint8Array.of(id % 3, 0, 0, 0xff, id);
 
-test("behaves like LruMap", () => {
+test("behaves like LruMap", async () => {
   const step = fc.tuple(fc.constantFrom("get", "set", "set", "delete"), fc.nat(12), fc.nat(255));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 8 }), fc.array(step, { size: "large" }), (limit, steps) => {
       const map = new PackedLruMap({ limit, keyLength: 5, valueLength: 1 });
       const model = new LruMap<number>(limit);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   fibonacciDelays,
@@ -21,12 +21,12 @@ test("generates the expected delay sequences", () => {
   expect(first(linearDelays(10, 25)(), 4)).toEqual([10, 20, 25, 25]);
 });
 
-test("jitter never lengthens a delay or reduces whole seconds below one second", () => {
+test("jitter never lengthens a delay or reduces whole seconds below one second", async () => {
   expect(jitter(1000, () => 0.001)).toBe(1000);
   expect(jitter(3000, () => 0.5)).toBe(2000);
   expect(jitter(1500, () => 0.5)).toBe(1250);
   expect(jitter(1500, () => 0)).toBe(0);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 100_000 }),
       fc.double({ min: 0, max: 0.999999, noNaN: true }),

@@ -1,5 +1,5 @@
 import { create, type DescMessage, fromBinary, type MessageShape, toBinary } from "@bufbuild/protobuf";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Codec, f, fixedBytes, message } from "./codec/index.ts";
 import { BlockMetadataContentsSchema } from "./gen/blockchain_pb.ts";
@@ -25,8 +25,8 @@ function expectAgreement<T, Schema extends DescMessage>(
   codec: Codec<T>,
   schema: Schema,
   values: fc.Arbitrary<T>,
-): void {
-  fc.assert(
+): Promise<void> {
+  return fc.assert(
     fc.property(values, (value) => {
       const bytes = codec.encode(value, "wire");
       const generated: MessageShape<Schema> = fromBinary(schema, bytes);
@@ -39,7 +39,7 @@ function expectAgreement<T, Schema extends DescMessage>(
 }
 
 describe("interoperability of declared codecs and generated code", () => {
-  test("nested signer sets", () => {
+  test("nested signer sets", async () => {
     interface SignerSet {
       readonly individualSigners: readonly Uint8Array[];
       readonly multiSigners: readonly SignerSet[];
@@ -56,10 +56,10 @@ describe("interoperability of declared codecs and generated code", () => {
         multiSigners: depth === 0 ? fc.constant([]) : fc.array(sets(depth - 1), { maxLength: 2 }),
         threshold: u32,
       });
-    expectAgreement(codec, Ed25519SignerSetSchema, sets(2));
+    await expectAgreement(codec, Ed25519SignerSetSchema, sets(2));
   });
 
-  test("quorum sets, with a union of messages and bare responder IDs", () => {
+  test("quorum sets, with a union of messages and bare responder IDs", async () => {
     type Member =
       | { readonly case: "node"; readonly value: { readonly responderId: string; readonly key: Uint8Array } }
       | { readonly case: "innerSet"; readonly value: QuorumSet };
@@ -95,10 +95,10 @@ describe("interoperability of declared codecs and generated code", () => {
         members: fc.array(fc.record({ member: fc.option(members, { nil: undefined }) }), { maxLength: 3 }),
       });
     };
-    expectAgreement(codec, QuorumSetSchema, sets(2));
+    await expectAgreement(codec, QuorumSetSchema, sets(2));
   });
 
-  test("a union of a message and a number, with a default value selected", () => {
+  test("a union of a message and a number, with a default value selected", async () => {
     interface InputSecret {
       readonly keyData:
         | { readonly case: "onetimePrivateKey"; readonly value: Uint8Array }
@@ -121,10 +121,10 @@ describe("interoperability of declared codecs and generated code", () => {
       ),
       blinding: keys,
     });
-    expectAgreement(codec, InputSecretSchema, secrets);
+    await expectAgreement(codec, InputSecretSchema, secrets);
   });
 
-  test("packed numbers and repeated bytes", () => {
+  test("packed numbers and repeated bytes", async () => {
     interface Signature {
       readonly rangeProofs: readonly Uint8Array[];
       readonly rangeProofBytes: Uint8Array;
@@ -140,10 +140,10 @@ describe("interoperability of declared codecs and generated code", () => {
       rangeProofs: fc.array(fc.uint8Array()),
       outputTokenIds: fc.array(u64),
     });
-    expectAgreement(codec, SignatureRctBulletproofsSchema, signatures);
+    await expectAgreement(codec, SignatureRctBulletproofsSchema, signatures);
   });
 
-  test("varints and fixed-size numbers", () => {
+  test("varints and fixed-size numbers", async () => {
     interface Prefix {
       readonly fee: bigint;
       readonly tombstoneBlock: bigint;
@@ -154,7 +154,11 @@ describe("interoperability of declared codecs and generated code", () => {
       tombstoneBlock: f.uint64(4),
       feeTokenId: f.fixed64(5),
     });
-    expectAgreement(codec, TxPrefixSchema, fc.record({ fee: u64, tombstoneBlock: u64, feeTokenId: u64 }));
+    await expectAgreement(
+      codec,
+      TxPrefixSchema,
+      fc.record({ fee: u64, tombstoneBlock: u64, feeTokenId: u64 }),
+    );
   });
 });
 

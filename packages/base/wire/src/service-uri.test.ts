@@ -1,6 +1,6 @@
 import { ed25519PublicKey, encodeEd25519PublicDer } from "@mobilecoin-ts/crypto";
 import { base64url } from "@scure/base";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { WireError } from "./error.ts";
 import { nodeIdsEqual, parseResponderId } from "./responder-id.ts";
@@ -120,13 +120,13 @@ describe("service URI", () => {
     expect([String(uri), uri.responderId]).toEqual(["insecure-fog-ledger://node.test:1/", "node.test:1"]);
   });
 
-  test("throws only WireError for any input, and round-trips its normalized form", () => {
+  test("throws only WireError for any input, and round-trips its normalized form", async () => {
     const text = fc.oneof(
       fc.string({ unit: "binary" }),
       fc.string({ unit: "grapheme" }).map((rest) => `mc://${rest}`),
       fc.webUrl().map((url) => url.replace(/^https?/, "insecure-mc")),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (candidate) => {
         if (codeOf(() => client(candidate)) !== "accepted") return;
         expect(client(client(candidate).href).equals(client(candidate))).toBe(true);

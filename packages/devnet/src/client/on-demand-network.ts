@@ -72,7 +72,7 @@ export class OnDemandNetwork implements LedgerAccess {
   readonly revertibleBlockCount = async (): Promise<bigint> => (await this.#ledger).revertibleBlockCount();
 
   async *blocks(from: bigint, to: bigint): AsyncGenerator<ScannedBlock> {
-    for (let next = from; next < to; ) {
+    for (let next = from; next < to;) {
       const ledger = await this.#ledger;
       try {
         for await (const block of ledger.blocks(next, to)) {

@@ -26,7 +26,7 @@ export function standingsOf(
 
   // A node without a quorum cannot count toward another node's quorum, so remove such nodes until the set is stable.
   const withQuorum = new Set(all.filter((node) => node.runs).map(({ i }) => i));
-  for (let before = -1; before !== withQuorum.size; ) {
+  for (let before = -1; before !== withQuorum.size;) {
     before = withQuorum.size;
     for (const i of withQuorum) {
       const { members = [], threshold = 0 } = nodes[i] ?? {};

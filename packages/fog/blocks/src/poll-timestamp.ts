@@ -36,7 +36,7 @@ export async function pollTimestamp(
   const { signal, watcherTimeoutMs = 5_000, logger = silentLogger, sleep = platformSleep } = options;
   if (blockIndex === 0n) return NO_TIMESTAMP;
   const log = { block: blockIndex.toString() };
-  for (let behindMs = 0; ; ) {
+  for (let behindMs = 0; ;) {
     signal?.throwIfAborted();
     const answer = await provider.timestamp(blockIndex).catch((error: unknown) => {
       logger.error({ ...log, err: error }, "Could not obtain timestamp for block, will retry");

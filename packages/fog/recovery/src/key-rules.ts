@@ -82,11 +82,7 @@ export interface KeyDecision {
 }
 
 type KeyChangeErrorCode =
-  | "AnotherActivePeer"
-  | "KeyInUse"
-  | "KeyReportedLost"
-  | "LedgerNotSynced"
-  | "WrongChain";
+  "AnotherActivePeer" | "KeyInUse" | "KeyReportedLost" | "LedgerNotSynced" | "WrongChain";
 
 /** The reason that a change to a key is unsafe. The transaction has changed nothing. */
 export class KeyChangeError extends CodedError<KeyChangeErrorCode> {

@@ -1,5 +1,5 @@
 import type { Tx } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { feeAmounts, zeroSort } from "./fee-amounts.ts";
 
@@ -42,8 +42,8 @@ describe("zero-sort", () => {
     expect(zeroSort(entries, (entry) => entry === 0)).toEqual(sorted);
   });
 
-  test("keeps every entry and puts the zeros last", () => {
-    fc.assert(
+  test("keeps every entry and puts the zeros last", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(3)), (entries) => {
         const sorted = zeroSort(entries, (entry) => entry === 0);
         expect(sorted.toSorted()).toEqual(entries.toSorted());

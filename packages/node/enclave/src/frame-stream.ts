@@ -11,7 +11,7 @@ export const LENGTH_BYTES = 4;
 export const MAX_HELD_BYTES = 16 * 1024;
 
 /**
- * Frees a chunk that was read from a socket, if it fills its buffer. Node.js 24 uses the rest of a partly filled buffer
+ * Frees a chunk that was read from a socket, if it fills its buffer. Node.js uses the rest of a partly filled buffer
  * for its next read, including that of a TLS connection.
  */
 export function releaseChunk(chunk: Uint8Array): void {

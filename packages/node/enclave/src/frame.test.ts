@@ -1,6 +1,6 @@
 import { PassThrough } from "node:stream";
 import { concat } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { EnclaveError } from "./error.ts";
 import { decodeFrame, encodeFrame, FRAME_KINDS, type FrameKind } from "./frame.ts";
@@ -10,8 +10,8 @@ const kinds = Object.keys(FRAME_KINDS) as FrameKind[];
 const bytes = (maxLength: number) => fc.uint8Array({ maxLength });
 
 describe("a frame", () => {
-  test("round-trips through encoding and decoding", () => {
-    fc.assert(
+  test("round-trips through encoding and decoding", async () => {
+    await fc.assert(
       fc.property(
         fc.constantFrom(...kinds),
         fc.integer({ min: 0, max: 0xffff_ffff }),
@@ -24,8 +24,8 @@ describe("a frame", () => {
     );
   });
 
-  test("is either rejected or decoded faithfully from arbitrary bytes", () => {
-    fc.assert(
+  test("is either rejected or decoded faithfully from arbitrary bytes", async () => {
+    await fc.assert(
       fc.property(bytes(40), (garbage) => {
         try {
           expect(encodeFrame(decodeFrame(garbage))).toEqual(garbage);
@@ -70,7 +70,7 @@ describe("a stream of frames", () => {
 
   test("delivers complete frames in order, however the bytes are split", async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(bytes(50), { maxLength: 10 }),
         fc.array(fc.integer({ min: 1, max: 30 }), { minLength: 1 }),
         async (frames, cuts) => {

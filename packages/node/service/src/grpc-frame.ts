@@ -50,7 +50,7 @@ export class GrpcFrameReader {
    * `add` and `end`.
    */
   addToMany(chunk: Uint8Array, onMessage: (message: Uint8Array) => void): void {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       at = this.#take(chunk, at);
       if (!this.#isComplete) return;
       const message = this.end();

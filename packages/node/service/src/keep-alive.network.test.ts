@@ -1,5 +1,5 @@
 import { EventEmitter } from "node:events";
-import { createServer, type Http2Session, type ServerHttp2Session } from "node:http2";
+import { createServer, type Http2Session, type ServerHttp2Session, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { createClient } from "@connectrpc/connect";
 import { ServiceUri } from "@mobilecoin-ts/wire";
@@ -84,7 +84,7 @@ test("stays within the ping limits that gRPC servers enforce", async () => {
       if (++strikes > 2) session.goaway(11, 0, new TextEncoder().encode("too_many_pings"));
     });
   });
-  server.on("stream", (stream) => {
+  server.on("stream", (stream: ServerHttp2Stream) => {
     setTimeout(() => {
       strikes = -1;
       stream.respond({ "content-type": "application/grpc" }, { waitForTrailers: true });

@@ -1,4 +1,4 @@
-import { createServer } from "node:http2";
+import { createServer, type ServerHttp2Stream } from "node:http2";
 import { duplexPair } from "node:stream";
 import type { ConnectRouter, Interceptor } from "@connectrpc/connect";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
@@ -36,7 +36,10 @@ export function memoryTransport(uri: ServiceUri, options: MemoryTransportOptions
     shutdownSignal: never,
   });
   const server = createServer().on("session", deferDestroy);
-  server.on("stream", (stream, headers, _flags, rawHeaders) => void onStream(stream, headers, rawHeaders));
+  server.on(
+    "stream",
+    (stream: ServerHttp2Stream, headers, _flags, rawHeaders) => void onStream(stream, headers, rawHeaders),
+  );
   return grpcTransport(uri, {
     connect: () => {
       const [near, far] = duplexPair();

@@ -3,7 +3,7 @@ import { bytesToHex, concat, hexToBytes } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
 import { WireError } from "@mobilecoin-ts/wire";
 import { RootIdentitySchema } from "@mobilecoin-ts/wire/gen/external_pb";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AccountKey } from "./account-key.ts";
 import {
@@ -58,7 +58,7 @@ describe("account keys", () => {
     expect(decodeAccountKey(bytes).fog).toEqual({ ...fog, reportUrl: "" });
   });
 
-  test("arbitrary bytes are decoded or rejected with a typed error", () => {
+  test("arbitrary bytes are decoded or rejected with a typed error", async () => {
     const decoders = [
       decodeAccountKey,
       decodeApiAccountKey,
@@ -66,7 +66,7 @@ describe("account keys", () => {
       publicAddressCodec.decode,
       rootIdentityCodec.decode,
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120 }), (bytes) => {
         for (const decode of decoders) {
           try {

@@ -1,6 +1,6 @@
 import { bytesToHex, concat, hexToBytes } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { AccountKey } from "./account-key.ts";
 import { mnemonicFromEntropy } from "./mnemonic.ts";
@@ -89,8 +89,8 @@ describe("example values from 01 section 5.3", () => {
 });
 
 describe("subaddresses", () => {
-  test("match when derived by either method", () => {
-    fc.assert(
+  test("match when derived by either method", async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), (index) => {
         expect(zero.viewAccountKey().subaddress(index)).toEqual(zero.subaddress(index));
         expect(zero.viewAccountKey().subaddressSpendPublicKey(index).encode()).toEqual(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { decodeBase58Check, encodeBase58Check, MAX_CODE_LENGTH } from "./base58-check.ts";
 import { AccountError } from "./error.ts";
@@ -8,8 +8,8 @@ function rejection(code: string, expected: string): void {
 }
 
 describe("base58 with CRC-32", () => {
-  test("round trips", () => {
-    fc.assert(
+  test("round trips", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (payload) => {
         expect(decodeBase58Check(encodeBase58Check(payload))).toEqual(payload);
       }),
@@ -31,8 +31,8 @@ describe("base58 with CRC-32", () => {
     rejection("1".repeat(MAX_CODE_LENGTH + 1), "B58");
   });
 
-  test("decodes any string or rejects it with a typed error", () => {
-    fc.assert(
+  test("decodes any string or rejects it with a typed error", async () => {
+    await fc.assert(
       fc.property(fc.string(), (text) => {
         expect(() => decodeBase58Check(text)).toThrow(AccountError);
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AccountKey } from "./account-key.ts";
 import { AccountError } from "./error.ts";
@@ -75,7 +75,7 @@ describe("key files", () => {
     );
   });
 
-  test("arbitrary JSON is parsed or rejected with a typed error", () => {
+  test("arbitrary JSON is parsed or rejected with a typed error", async () => {
     const fields = fc.record(
       {
         mnemonic: fc.oneof(fc.constant(mnemonic), fc.jsonValue()),
@@ -95,7 +95,7 @@ describe("key files", () => {
       },
       { requiredKeys: [] },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(fields, fc.jsonValue()), (value) => {
         try {
           parseKeyFile(JSON.stringify(value));

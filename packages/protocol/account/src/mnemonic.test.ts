@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AccountError } from "./error.ts";
 import {
@@ -11,9 +11,9 @@ import {
 } from "./mnemonic.ts";
 
 describe("mnemonics", () => {
-  test("round trip for every length", () => {
+  test("round trip for every length", async () => {
     for (const length of MNEMONIC_ENTROPY_LENGTHS) {
-      fc.assert(
+      await fc.assert(
         fc.property(fc.uint8Array({ minLength: length, maxLength: length }), (entropy) => {
           const mnemonic = mnemonicFromEntropy(entropy);
           expect(mnemonic.split(" ").length).toBe((length * 3) / 4);
@@ -31,8 +31,8 @@ describe("mnemonics", () => {
     expect(mnemonicSeed(spaced)).toEqual(mnemonicSeed(mnemonic));
   });
 
-  test("any string is decoded or rejected with a typed error", () => {
-    fc.assert(
+  test("any string is decoded or rejected with a typed error", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "binary" }), (text) => {
         expect(() => mnemonicEntropy(text)).toThrow(AccountError);
       }),

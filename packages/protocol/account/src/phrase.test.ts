@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AccountError } from "./error.ts";
 import { mnemonicFromEntropy } from "./mnemonic.ts";
@@ -116,11 +116,11 @@ describe("readPhrase", () => {
     }
   });
 
-  test("parses any string or rejects it with a typed error", () => {
+  test("parses any string or rejects it with a typed error", async () => {
     const noisy = fc.array(fc.oneof(fc.constantFrom(...WORDS), fc.string({ unit: "binary" })), {
       maxLength: 30,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(noisy, (parts) => {
         try {
           readPhrase(parts.join(" "));

@@ -1,6 +1,6 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AccountKey } from "./account-key.ts";
 import { encodeBase58Check } from "./base58-check.ts";
@@ -47,7 +47,7 @@ describe("printable codes", () => {
     );
   });
 
-  test("round trip for every kind", () => {
+  test("round trip for every kind", async () => {
     const request = fc.record({
       address: fc.constant(address),
       value: u64,
@@ -78,7 +78,7 @@ describe("printable codes", () => {
         giftCode: { globalIndex, onetimePrivateKey: Scalar.fromBigInt(globalIndex), sharedSecret: point },
       })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(contents, (content) => {
         const code = encodePrintable(content);
         const decoded = decodePrintable(code);
@@ -207,7 +207,7 @@ describe("printable codes", () => {
     );
   });
 
-  test("decodes a modified wrapper or rejects it with a typed error", () => {
+  test("decodes a modified wrapper or rejects it with a typed error", async () => {
     const wrapper = Uint8Array.of(
       0x0a,
       0x48,
@@ -222,7 +222,7 @@ describe("printable codes", () => {
       0x20,
       ...point,
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(wrapper.length - 1), fc.nat(255), fc.nat(wrapper.length), (at, value, length) => {
         const altered = wrapper.slice(0, Math.max(length, 1));
         if (at < altered.length) altered[at] = value;

@@ -1,5 +1,5 @@
 import { WireError } from "@mobilecoin-ts/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   decodeArchiveBlock,
@@ -57,9 +57,9 @@ describe("archive blocks", () => {
     );
   });
 
-  test("are rejected with a typed error if altered, unless only unsigned fields differ", () => {
+  test("are rejected with a typed error if altered, unless only unsigned fields differ", async () => {
     const bytes = encodeArchiveBlock(second);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(bytes.length - 1), fc.integer({ min: 1, max: 255 }), (position, change) => {
         const altered = bytes.with(position, bytes[position]! ^ change);
         try {

@@ -235,7 +235,7 @@ export class MergedFile {
   /** Removes up to `limit` consecutive blocks from the buffer, starting at `from`, and returns their bytes. */
   takeRun(from: bigint, limit: number): Uint8Array[] {
     const run: Uint8Array[] = [];
-    for (let size = 0; run.length < limit && size < MAX_RUN_BYTES; ) {
+    for (let size = 0; run.length < limit && size < MAX_RUN_BYTES;) {
       const bytes = this.#drop(from + BigInt(run.length));
       if (bytes === undefined) break;
       run.push(bytes);

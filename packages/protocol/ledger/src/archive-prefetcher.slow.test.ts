@@ -31,7 +31,7 @@ function createReader(
   async function* send(block: Uint8Array, count: number, speed: number, signal: AbortSignal | undefined) {
     traffic.open++;
     try {
-      for (let at = 0, credit = 0; at < count * block.length; ) {
+      for (let at = 0, credit = 0; at < count * block.length;) {
         if (credit <= 0) {
           credit += Math.min(CHUNK_BYTES, speed, count * block.length - at);
           await sleep((1_000 * credit) / speed, signal);
@@ -63,7 +63,7 @@ function createReader(
   /** Reads the first `count` blocks, and returns the speed as a multiple of one connection's. */
   async function read(count = end): Promise<number> {
     const startedAt = performance.now();
-    for (let index = 0n; index < count; ) {
+    for (let index = 0n; index < count;) {
       const run = await fetcher.takeMerged(index, 50, stop.signal, undefined, (later) => later < end);
       if (run === undefined) throw new Error(`no merged file has block ${index}`);
       index += BigInt(run.blocks.length);

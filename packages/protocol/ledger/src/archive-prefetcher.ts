@@ -149,7 +149,7 @@ export class Prefetcher<Archive extends { readonly mergedFiles?: MergedFiles | u
   }
 
   #startNextFiles({ index, isWanted }: Position): void {
-    for (let first = index; ; ) {
+    for (let first = index; ;) {
       const download = this.#listAt(first)[0] ?? this.#startFileAt(first, isWanted);
       if (download === undefined) return;
       first = download.end;

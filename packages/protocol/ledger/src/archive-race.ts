@@ -58,7 +58,7 @@ export async function raceSources<Source, T>(
     );
   };
   try {
-    for (let hasResponse = false; signal?.aborted !== true; ) {
+    for (let hasResponse = false; signal?.aborted !== true;) {
       for (const source of untried.splice(0, isOptional && hasResponse ? untried.length : 1)) start(source);
       if (running.size === 0) return undefined;
       // Requests that receive data share the link, so each of them doubles the time before another one joins.

@@ -4,7 +4,7 @@ import {
   MEMBERSHIP_NIL_HASH,
   membershipNodeHash,
 } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MerkleFrontier } from "./merkle-frontier.ts";
 import { type MerkleNodes, MerkleTree, pushLeaf, pushLeaves, treeHeight } from "./merkle-tree.ts";
@@ -26,8 +26,8 @@ function nodeHash(lo: number, hi: number, count: number): Uint8Array {
 }
 
 describe("Merkle tree", () => {
-  test("matches its recursive definition, as do all proofs and derived proofs", () => {
-    fc.assert(
+  test("matches its recursive definition, as do all proofs and derived proofs", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 300 }), fc.nat(), (count, pick) => {
         const tree = treeOf(count);
         const size = 2 ** treeHeight(BigInt(count));
@@ -57,8 +57,8 @@ describe("Merkle tree", () => {
     }
   });
 
-  test("has the same nodes and frontier for any batch size", () => {
-    fc.assert(
+  test("has the same nodes and frontier for any batch size", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat({ max: 40 }), { maxLength: 8 }), fc.nat({ max: 8 }), (parts, restart) => {
         const stored = new Map<string, Uint8Array>();
         const nodes: MerkleNodes = {

@@ -142,9 +142,9 @@ function expectSameAsNaive<State, Part>(
 describe("the search finds the same quorum as the unbounded search", () => {
   const runs = { numRuns: inject("isFullSize") ? 3000 : 500 };
 
-  test("with a stateless predicate", () => {
+  test("with a stateless predicate", async () => {
     const topic = arbitraryValues.map((x): Topic<number> => ({ kind: "nominate", x, y: [] }));
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryNetwork(topic), (network) => {
         expectSameAsNaive(
           network,
@@ -156,9 +156,9 @@ describe("the search finds the same quorum as the unbounded search", () => {
     );
   });
 
-  test("with sets of values", () => {
+  test("with sets of values", async () => {
     const topic = arbitraryValues.map((x): Topic<number> => ({ kind: "nominate", x, y: [] }));
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryNetwork(topic), arbitraryValues, (network, state) => {
         const narrow = valuesIn<number>((message) => votesOrAcceptsNominated(message, compare), compare);
         expectSameAsNaive(network, narrow, state);
@@ -167,11 +167,11 @@ describe("the search finds the same quorum as the unbounded search", () => {
     );
   });
 
-  test("with sets of ballots", () => {
+  test("with sets of ballots", async () => {
     const topic = fc
       .tuple(arbitraryBallot, fc.option(arbitraryBallot, { nil: undefined }))
       .map(([p, pp]): Topic<number> => ({ kind: "prepare", b: p, p, pp, cn: 0, hn: 0 }));
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryNetwork(topic), fc.array(arbitraryBallot, { maxLength: 3 }), (network, state) => {
         expectSameAsNaive(network, ballotsIn<number>(acceptsPrepared, compare), state);
       }),
@@ -179,13 +179,13 @@ describe("the search finds the same quorum as the unbounded search", () => {
     );
   });
 
-  test("with ranges of ballots", () => {
+  test("with ranges of ballots", async () => {
     const topic = fc
       .tuple(arbitraryRange, fc.constantFrom([1], [1], [1], [2]))
       .map(
         ([range, values]): Topic<number> => ({ kind: "commit", b: { counter: 6, values }, pn: 1, ...range }),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryNetwork(topic), arbitraryRange, (network, { cn, hn }) => {
         const narrow = rangeIn<number>((message, values) => acceptsCommit(message, values, compare));
         expectSameAsNaive(network, narrow, { values: [1], low: cn, high: hn });

@@ -328,7 +328,7 @@ class QuorumSearch {
     const holding = faction.slice();
     holding[LOCAL] = 1;
     for (const number of this.#order) holding[number] = 1;
-    for (let changed = true; changed; ) {
+    for (let changed = true; changed;) {
       changed = false;
       for (let number = 0; number < holding.length; number++) {
         if (holding[number] === 0 || this.#found[number] === 1) continue;

@@ -1,6 +1,6 @@
 import { readU64le, u64le } from "@mobilecoin-ts/crypto";
 import { lessMask, zeroMask } from "@mobilecoin-ts/crypto/internal";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { divide, shiftRight } from "./secret-division.ts";
 
@@ -9,8 +9,8 @@ const anyWidth = fc
   .tuple(fc.bigInt(0n, 2n ** 64n - 1n), fc.bigInt(0n, 63n))
   .map(([value, bits]) => value >> bits);
 
-test("constant-time comparisons, shifts and division agree with bigint arithmetic", () => {
-  fc.assert(
+test("constant-time comparisons, shifts and division agree with bigint arithmetic", async () => {
+  await fc.assert(
     fc.property(anyWidth, anyWidth, (a, b) => {
       expect(zeroMask(u64le(a))).toBe(a === 0n ? -1 : 0);
       expect(lessMask(u64le(a), u64le(b))).toBe(a < b ? -1 : 0);

@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { formatAmount, formatAmountParts, formatTokenAmount } from "./amounts.ts";
 import { testnet } from "./network/testnet.ts";
@@ -51,8 +51,8 @@ describe("token amounts", () => {
     );
   });
 
-  test("parses the output of formatTokenAmount", () => {
-    fc.assert(
+  test("parses the output of formatTokenAmount", async () => {
+    await fc.assert(
       fc.property(fc.bigInt(0n, 2n ** 64n - 1n), fc.constantFrom(0n, 1n, 5n), (value, tokenId) => {
         expect(parseTokenAmount(formatTokenAmount(value, tokenId), tokenId)).toBe(value);
       }),

@@ -8,7 +8,7 @@ import { dirname } from "node:path";
 export async function runAsOwner(path: string, work: () => Promise<void>): Promise<void> {
   const { geteuid, getegid, seteuid, setegid } = process;
   if (geteuid?.() !== 0 || !getegid || !seteuid || !setegid) return work();
-  const optional = { throwIfNoEntry: false };
+  const optional = { throwIfNoEntry: false } as const;
   const owner = statSync(path, optional) ?? statSync(dirname(path), optional);
   if (owner === undefined || owner.uid === 0) return work();
 

@@ -135,7 +135,7 @@ async function fetchReports(
   { chainId, retrySeconds }: ReportCliOptions,
 ): Promise<FogReportList> {
   using transport = grpcTransport(new ServiceUri("fogReport", url), { chainId });
-  for (const end = performance.now() + retrySeconds * 1000; ; ) {
+  for (const end = performance.now() + retrySeconds * 1000; ;) {
     const list = await fetchReportList(transport).catch((error: unknown) => {
       if (error instanceof ConnectError && error.code === Code.Unavailable) return undefined;
       throw new CliError(`the report server at ${url} rejected the request`, { cause: error });

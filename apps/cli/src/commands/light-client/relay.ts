@@ -54,7 +54,7 @@ export async function relayBurns({
 }: RelayOptions): Promise<void> {
   const metrics: RelayMetrics = new OpMetrics(registry, "light_client_relayer", "the light client relayer");
   const wait = (ms: number) => sleep(ms, undefined, { signal }).catch(() => {});
-  for (let index = from; !signal.aborted; ) {
+  for (let index = from; !signal.aborted;) {
     if (index >= store.blockCount()) {
       await wait(POLL_MS);
       continue;

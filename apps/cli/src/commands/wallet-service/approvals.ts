@@ -55,7 +55,7 @@ export function addApprovalCommands(service: Command, terminal: Terminal): void 
   addServiceCall(service, "audit-log", "print the audit log, one JSON object per line", "manage")
     .option("--from <position>", "position of the first entry to print", parseId, 0)
     .action(async ({ from, ...options }: AuditOptions) => {
-      for (let next = from; ; ) {
+      for (let next = from; ;) {
         const { entries } = await callService<AuditPage>(options, `GET audit-log?from=${next}&limit=1000`);
         for (const entry of entries) printLine(terminal, JSON.stringify(entry));
         const last = entries.at(-1);

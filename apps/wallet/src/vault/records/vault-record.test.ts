@@ -1,5 +1,5 @@
 import { DocumentError, type Shape } from "@mobilecoin-ts/documents";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { disclosuresShape } from "../../session/disclosures.ts";
 import { intentsShape } from "../../session/payments/spend-intents.ts";
@@ -72,7 +72,7 @@ function testRecord<T>(
   return () => {
     test("stores every valid value", () =>
       fc.assert(
-        fc.asyncProperty(generate(VALID), generate(VALID), async (first, second) => {
+        fc.property(generate(VALID), generate(VALID), async (first, second) => {
           const { error, reopened } = await save(first, second);
           expect([error, reopened]).toEqual([undefined, second]);
         }),
@@ -81,7 +81,7 @@ function testRecord<T>(
 
     test("stores any other value exactly, or rejects it and changes nothing", () =>
       fc.assert(
-        fc.asyncProperty(generate(VALID), generate(ANY), async (first, second) => {
+        fc.property(generate(VALID), generate(ANY), async (first, second) => {
           const { error, reopened, isUnchanged } = await save(first, second);
           expect(reopened).toEqual(error === undefined ? second : first);
           if (error === undefined) return;

@@ -12,12 +12,7 @@ export type VaultData = Pick<Vault, "read" | "update"> & Partial<Pick<Vault, "wa
 
 /** The record types that exist once in a vault. */
 type SharedType =
-  | "settings"
-  | "people"
-  | "notes"
-  | "disclosures"
-  | "offer-disclosures"
-  | "dismissed recovery scans";
+  "settings" | "people" | "notes" | "disclosures" | "offer-disclosures" | "dismissed recovery scans";
 /** The record types that exist once for each account or network. */
 type ScopedType = "tracking" | "gifts" | "requests" | "intents" | "archive" | "network";
 

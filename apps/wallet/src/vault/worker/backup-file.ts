@@ -36,7 +36,7 @@ export function readBackup(file: Uint8Array): ReadonlyMap<string, Uint8Array> {
   if (!isValid || !equalBytes(file.subarray(0, HEAD.length), HEAD)) throw damaged();
   const view = new DataView(content.buffer, content.byteOffset, content.byteLength);
   const records = new Map<string, Uint8Array>();
-  for (let at = HEAD.length; at + 8 <= content.length; ) {
+  for (let at = HEAD.length; at + 8 <= content.length;) {
     const [nameLength, length] = [view.getUint32(at, true), view.getUint32(at + 4, true)];
     const nameAt = at + 8;
     at = nameAt + nameLength + length;

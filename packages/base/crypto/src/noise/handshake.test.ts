@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { utf8 } from "../bytes.ts";
 import { NoiseCipherState } from "./cipher-state.ts";
@@ -37,8 +37,8 @@ function sessions(pattern: NoisePattern) {
 
 test.each(["NX", "IX"] as const)(
   "%s: both sides agree, and a modified or truncated reply is rejected",
-  (pattern) => {
-    fc.assert(
+  async (pattern) => {
+    await fc.assert(
       fc.property(
         fc.uint8Array({ maxLength: 99 }),
         fc.nat(),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Document, UNREADABLE } from "../document.ts";
 import { DocumentError } from "../error.ts";
@@ -43,7 +43,7 @@ const piece = fc.constantFrom(
 );
 
 describe("parseJson", () => {
-  it("accepts exactly what JSON.parse accepts", () => {
+  it("accepts exactly what JSON.parse accepts", async () => {
     const text = fc.oneof(
       fc.array(piece, { maxLength: 8 }).map((pieces) => pieces.join("")),
       // Valid JSON with one character inserted or deleted.
@@ -52,7 +52,7 @@ describe("parseJson", () => {
         return json.slice(0, place) + added + json.slice(place + removed);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (text) => {
         const expected = engineParses(text);
         if (expected === undefined) expect(() => parseJson(text)).toThrow(DocumentError);

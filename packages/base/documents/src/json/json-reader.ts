@@ -133,7 +133,7 @@ export class JsonReader {
       throw this.#error(start, `nesting exceeds the maximum depth of ${MAX_DEPTH}`, "LimitExceeded");
     }
     this.#at += 1;
-    for (let comma: number | undefined; ; ) {
+    for (let comma: number | undefined; ;) {
       this.#skipSpace();
       if (this.#at >= this.#text.length) {
         throw this.#error(start, `unexpected end of input: this ${this.#text[start]} has no closing ${end}`);

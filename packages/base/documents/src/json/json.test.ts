@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Document, UNREADABLE } from "../document.ts";
 import { DocumentError } from "../error.ts";
@@ -19,8 +19,8 @@ const document: fc.Arbitrary<Document> = fc.letrec<{ any: Document }>((tie) => (
 })).any;
 
 describe("JSON", () => {
-  it("round-trips a document", () => {
-    fc.assert(
+  it("round-trips a document", async () => {
+    await fc.assert(
       fc.property(document, (any) => {
         // JavaScript objects reorder integer-like keys, so key order is ignored.
         expect(parseJson(formatJson(any))).toEqual(any);
@@ -66,8 +66,8 @@ describe("JSON", () => {
     );
   });
 
-  it("throws only DocumentError for any input", () => {
-    fc.assert(
+  it("throws only DocumentError for any input", async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

@@ -1,6 +1,6 @@
 import { BinaryWriter } from "@bufbuild/protobuf/wire";
 import { bytesToHex, concat, hexToBytes } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { WireError } from "../error.ts";
 import { type Codec, f, fixedBytes, mapped, message, type UnionOf, wrapper } from "./index.ts";
@@ -102,16 +102,16 @@ describe("declared codec", () => {
     expect(hex(empty, "wire")).toBe("2206" + "0a04" + "00000000");
   });
 
-  test("round-trips in either order", () => {
-    fc.assert(
+  test("round-trips in either order", async () => {
+    await fc.assert(
       fc.property(sampleArbitrary(2), fc.constantFrom("store" as const, "wire" as const), (value, order) => {
         expect(sample.decode(sample.encode(value, order))).toEqual(value);
       }),
     );
   });
 
-  test("throws only WireError for any input", () => {
-    fc.assert(
+  test("throws only WireError for any input", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
         try {
           const value = sample.decode(bytes);

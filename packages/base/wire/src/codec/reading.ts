@@ -14,21 +14,23 @@ const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 export class LedgerReader extends BinaryReader {
   /** Whether to apply the API decoder's rules. */
   readonly isApi: boolean;
+  private readonly input: Uint8Array;
 
   constructor(bytes: Uint8Array, isApi = false) {
     super(bytes);
     this.isApi = isApi;
+    this.input = bytes;
   }
 
   byteAt(position: number): number {
-    return this.buf[position] ?? 0;
+    return this.input[position] ?? 0;
   }
 
   /** Reads a varint of up to four bytes. Returns undefined without advancing if it is longer. */
   shortVarint(): number | undefined {
     let value = 0;
     for (let i = 0; i < 4; i++) {
-      const byte = this.buf[this.pos + i];
+      const byte = this.input[this.pos + i];
       if (byte === undefined) return undefined;
       value |= (byte & 0x7f) << (7 * i);
       if (byte < 0x80) {
@@ -41,21 +43,21 @@ export class LedgerReader extends BinaryReader {
 
   /** Consumes the bytes up to `end` and returns a view of them. */
   take(end: number): Uint8Array {
-    const bytes = this.buf.subarray(this.pos, end);
+    const bytes = this.input.subarray(this.pos, end);
     this.pos = end;
     return bytes;
   }
 
   /** Consumes a few bytes, up to `end`, and writes them to `target` without allocating a view. */
   copyInto(end: number, target: Uint8Array, offset: number): void {
-    const { buf, pos } = this;
-    for (let i = pos; i < end; i++) target[offset + i - pos] = buf[i] ?? 0;
+    const { input, pos } = this;
+    for (let i = pos; i < end; i++) target[offset + i - pos] = input[i] ?? 0;
     this.pos = end;
   }
 
   /** Consumes the bytes up to `end` and returns a copy of them. */
   copy(end: number): Uint8Array {
-    const bytes = this.buf.slice(this.pos, end);
+    const bytes = this.input.slice(this.pos, end);
     this.pos = end;
     return bytes;
   }

@@ -1,5 +1,5 @@
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LedgerWriter } from "./writer.ts";
 
@@ -59,8 +59,8 @@ const step = fc.letrec<{ step: Step; nested: Step }>((tie) => ({
   ),
 })).step;
 
-test("produces the same bytes as the library's writer", () => {
-  fc.assert(
+test("produces the same bytes as the library's writer", async () => {
+  await fc.assert(
     fc.property(fc.array(step), (steps) => {
       const [ours, theirs] = [new LedgerWriter(), new BinaryWriter()];
       for (const one of steps) {

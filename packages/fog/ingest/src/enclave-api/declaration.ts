@@ -21,7 +21,7 @@ const MANY_TX_OUTS = { maxInput: 512 * MIB, maxOutput: 512 * MIB };
 export const ingestEnclave = defineEnclave({
   name: "ingest",
   productId: 4,
-  securityVersion: 12,
+  securityVersion: 13,
   calls: {
     ...evidenceCalls,
     ...peerSessionCalls,

@@ -1,6 +1,6 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { randomTxOuts } from "../testing/random-tx-outs.ts";
 import { packTxOuts, sampleTxOut } from "../testing/sample-tx-outs.ts";
@@ -39,10 +39,10 @@ function attempt(run: () => Uint8Array): Uint8Array | "rejected" {
   }
 }
 
-test("packs the usual encoding of every layout without the codec, and with the same result", () => {
+test("packs the usual encoding of every layout without the codec, and with the same result", async () => {
   using decode = vi.spyOn(txOutCodec, "decode");
   const layouts = new Set<number | undefined>();
-  fc.assert(
+  await fc.assert(
     fc.property(randomTxOuts, (txOut) => {
       decode.mockClear();
       const record = pack(txOutCodec.encode(txOut));

@@ -2,7 +2,7 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { getOutputsRequestCodec, getOutputsResponseCodec, OUTPUT_CODES } from "@mobilecoin-ts/fog";
 import { MerkleTree } from "@mobilecoin-ts/ledger";
 import { membershipProofCodec, txOutCodec, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { MAX_OUTPUT_CAPACITY } from "../calls/index.ts";
 import { LAYOUT_AT, OUTPUT_RECORD_LENGTH } from "../calls/output-record.ts";
@@ -57,9 +57,9 @@ test.for([
   },
 );
 
-test("returns random outputs of every layout, however they are divided into calls", () => {
+test("returns random outputs of every layout, however they are divided into calls", async () => {
   const batches = fc.array(fc.array(randomTxOuts, { maxLength: 40, size: "max" }), { maxLength: 6 });
-  fc.assert(
+  await fc.assert(
     fc.property(batches, fc.nat(6), (calls, loadedCalls) => {
       const txOuts = calls.flat();
       const store = new OutputStore(Math.max(txOuts.length, 1), 2);

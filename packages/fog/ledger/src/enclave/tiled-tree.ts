@@ -69,7 +69,7 @@ export class TiledTree {
   /** Appends concatenated leaves, and reports each tile that they complete. */
   append(leaves: Uint8Array, onTile: TileListener): void {
     const lowest = this.#rows[0]!;
-    for (let read = 0; read < leaves.length; ) {
+    for (let read = 0; read < leaves.length;) {
       const first = this.#leafCount;
       const count = Math.min(TILE_WIDTH - (first % TILE_WIDTH), (leaves.length - read) / HASH);
       lowest.bytes.set(leaves.subarray(read, read + count * HASH), lowest.locate(first));

@@ -185,7 +185,7 @@ export class ObliviousOutputs implements AsyncDisposable {
 
   /** Yields the outputs of whole blocks, up to the ledger's height at the latest read. */
   async *#readAvailable(): AsyncGenerator<OutputBatch> {
-    for (let start = this.#blockCount; start < this.#sourceBlocks; ) {
+    for (let start = this.#blockCount; start < this.#sourceBlocks;) {
       this.#closing.signal.throwIfAborted();
       for (const batch of await this.#reader.read(start, this.#sourceBlocks, this.#status.batchSize)) {
         start = batch.blockCount;

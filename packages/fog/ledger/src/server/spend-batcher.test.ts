@@ -1,5 +1,5 @@
 import { concat } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { packSpends, type SpentBlock } from "../testing/pack-spends.ts";
 import { SpendBatcher } from "./spend-batcher.ts";
@@ -10,7 +10,7 @@ const anyBlock = fc.record({
   endsBatch: fc.boolean(),
 });
 
-test("each batch equals the result of `packSpends` for its blocks", () => {
+test("each batch equals the result of `packSpends` for its blocks", async () => {
   const property = fc.property(fc.bigInt(0n, 2n ** 40n), fc.array(anyBlock), (start, blocks) => {
     const keyImages = concat(...blocks.flatMap((block) => block.keyImages));
     let total = 0;
@@ -31,5 +31,5 @@ test("each batch equals the result of `packSpends` for its blocks", () => {
       batch = [];
     }
   });
-  fc.assert(property, { seed: 133 });
+  await fc.assert(property, { seed: 133 });
 });

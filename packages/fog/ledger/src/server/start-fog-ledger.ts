@@ -16,8 +16,7 @@ import { ObliviousOutputs, type OutputSettings } from "./oblivious-outputs.ts";
 
 /** The source of blocks: either directories that another process writes, or a provider that the caller closes. */
 export type LedgerSource =
-  | { readonly ledgerFolder: string; readonly watcherFolder?: string }
-  | { readonly provider: BlockProvider };
+  { readonly ledgerFolder: string; readonly watcherFolder?: string } | { readonly provider: BlockProvider };
 
 interface ContentsSettings {
   /**

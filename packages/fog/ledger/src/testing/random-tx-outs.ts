@@ -1,5 +1,5 @@
 import { ENCRYPTED_FOG_HINT_LENGTH, ENCRYPTED_MEMO_LENGTH, type TxOut } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const bytes = (length: number) =>
   fc.oneof(

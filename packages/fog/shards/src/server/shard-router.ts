@@ -257,7 +257,7 @@ export class ShardRouter implements ClientQueries {
     /** The status of each replica that has failed in the current pass. */
     const failed = new Map<Replica, ReplicaAnswer["status"]>();
     let passesLeft = this.#options.tries ?? DEFAULT_TRIES;
-    for (let attempt = first; ; ) {
+    for (let attempt = first; ;) {
       const { replica, messages, sessionCount } = attempt;
       const outcome = (reply: ShardReply["reply"], isUnreachable = false): RangeOutcome => ({
         replica,

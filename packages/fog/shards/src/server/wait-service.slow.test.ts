@@ -46,7 +46,7 @@ function simulate(readCount: (now: number) => number) {
     addWallets(count: number, { syncMs = SYNC_MS, claim = (synced: bigint) => synced } = {}): number[][] {
       const run = async (syncs: number[]): Promise<never> => {
         const context = createContext();
-        for (let synced = served(); ; ) {
+        for (let synced = served(); ;) {
           const request = create(method.input, { blockCount: claim(synced) });
           const { blockCount = 0n } = await handler(request, context);
           if (blockCount <= request.blockCount) continue;

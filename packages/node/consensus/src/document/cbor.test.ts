@@ -1,7 +1,7 @@
 import { concat, hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { type Document, UNREADABLE } from "@mobilecoin-ts/documents";
 import { encode } from "cborg";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ConsensusError } from "../error.ts";
 import { decodeCbor, encodeCbor, MAX_CBOR_LENGTH } from "./cbor.ts";
@@ -22,18 +22,18 @@ const document: fc.Arbitrary<Document> = fc.letrec<{ any: Document }>((tie) => (
 })).any;
 
 describe("CBOR", () => {
-  it("round-trips documents", () => {
-    fc.assert(
+  it("round-trips documents", async () => {
+    await fc.assert(
       fc.property(document, (any) => {
         expect(decodeCbor(encodeCbor(any))).toEqual(any);
       }),
     );
   });
 
-  it("matches the output of an independent library", () => {
+  it("matches the output of an independent library", async () => {
     // Without a custom sorter, the library orders keys by length.
     const options = { mapSorter: () => 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(document, (any) => {
         expect(encodeCbor(any)).toEqual(new Uint8Array(encode(any, options)));
       }),
@@ -143,8 +143,8 @@ describe("CBOR", () => {
     expect(value).toEqual(utf8("abc"));
   });
 
-  it("throws only ConsensusError for arbitrary input", () => {
-    fc.assert(
+  it("throws only ConsensusError for arbitrary input", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
         try {
           decodeCbor(bytes);

@@ -1,5 +1,5 @@
 import type { Document } from "@mobilecoin-ts/documents";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { decodeCbor, encodeCbor, MAX_CBOR_LENGTH } from "./cbor.ts";
 import { RepeatedValues } from "./repeated-values.ts";
@@ -31,10 +31,10 @@ it("returns the same object when a tracked value recurs", () => {
   expect(second!.get("other")).not.toBe(first!.get("other"));
 });
 
-it("never changes the result or the error, regardless of earlier documents", () => {
+it("never changes the result or the error, regardless of earlier documents", async () => {
   const repeated = new RepeatedValues([SAME]);
   const value = fc.array(fc.constantFrom<Document>(0, 24, "a", [], [0]), { maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(value, value, fc.nat(40), fc.nat(255), fc.nat(40), (same, other, place, byte, length) => {
       const whole = documentOf(same, other);
       const tampered = whole.map((old, i) => (i === place ? byte : old));

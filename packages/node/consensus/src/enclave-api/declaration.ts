@@ -37,7 +37,7 @@ const WHOLE_BLOCK = { maxInput: 256 * MIB, maxOutput: 128 * MIB, isTransient: tr
 export const consensusEnclave = defineEnclave({
   name: "consensus",
   productId: 1,
-  securityVersion: 14,
+  securityVersion: 15,
   calls: {
     ...evidenceCalls,
     ...clientSessionCalls,

@@ -32,8 +32,7 @@ export interface WellFormedTx {
 
 /** The validation result for one transaction in a batch. */
 export type WellFormedOutcome =
-  | ({ readonly kind: "wellFormed" } & WellFormedTx)
-  | { readonly kind: "refused"; readonly refusal: Refusal };
+  ({ readonly kind: "wellFormed" } & WellFormedTx) | { readonly kind: "refused"; readonly refusal: Refusal };
 
 export const wellFormedBatchCodec: Codec<WellFormedBatch> = mapped(
   message<{

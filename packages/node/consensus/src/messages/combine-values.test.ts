@@ -1,6 +1,6 @@
 import { bytesToHex, u64le } from "@mobilecoin-ts/crypto";
 import type { MintConfig, MintConfigTx, MintTx } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type CombinableTx, type CombineLookups, combineValues } from "./combine-values.ts";
 import type { ConsensusValue } from "./consensus-value.ts";
@@ -167,7 +167,7 @@ describe("combineValues", () => {
     expect(combineValues(values, lookups([one], ownConfig))).toEqual(values.toReversed());
   });
 
-  it("depends only on the set of values", () => {
+  it("depends only on the set of values", async () => {
     const txs = Array.from({ length: 8 }, (_, i) => tx(i, i % 3, [i % 5], [i % 7]));
     const all = [
       ...txs.map(({ txHash }) => txValue(txHash)),
@@ -175,7 +175,7 @@ describe("combineValues", () => {
       ...mints([mintTx(1), mintTx(1, 3), mintTx(2)]),
     ];
     const expected = combineValues(all, lookups(txs, ownConfig));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.shuffledSubarray(all, { minLength: all.length }), (shuffled) => {
         expect(combineValues(shuffled, lookups(txs, ownConfig))).toEqual(expected);
       }),

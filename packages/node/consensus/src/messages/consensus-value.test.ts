@@ -1,5 +1,5 @@
 import type { MintConfigTx, MintTx } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type ConsensusValue, compareConsensusValues, consensusValueKey } from "./consensus-value.ts";
 import { consensusValue } from "./testing/arbitrary-message.ts";
@@ -87,8 +87,8 @@ describe("compareConsensusValues", () => {
     }
   });
 
-  it("returns zero if and only if the keys are equal", () => {
-    fc.assert(
+  it("returns zero if and only if the keys are equal", async () => {
+    await fc.assert(
       fc.property(consensusValue, consensusValue, (a, b) => {
         expect(compareConsensusValues(a, b) === 0).toBe(consensusValueKey(a) === consensusValueKey(b));
         expect(compareConsensusValues(a, structuredClone(a))).toBe(0);

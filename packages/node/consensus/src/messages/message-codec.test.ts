@@ -1,6 +1,6 @@
 import { checkEd25519PublicKey, concat, hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
 import type { Document } from "@mobilecoin-ts/documents";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeCbor } from "../document/cbor.ts";
 import { ConsensusError } from "../error.ts";
@@ -86,8 +86,8 @@ const asArray = (part: Document | undefined) => [...(part as Uint8Array)];
 const asBytes = (part: Document | undefined) => Uint8Array.from(part as number[]);
 
 describe("decodeConsensusMessage", () => {
-  it("decodes the output of encodeConsensusMessage", () => {
-    fc.assert(
+  it("decodes the output of encodeConsensusMessage", async () => {
+    await fc.assert(
       fc.property(consensusMessage, (any) => {
         expect(decodeConsensusMessage(encodeConsensusMessage(any))).toEqual(any);
       }),
@@ -133,8 +133,8 @@ describe("decodeConsensusMessage", () => {
     expect(decodeConsensusMessage(loose)).toEqual(signed);
   });
 
-  it("accepts byte strings for field names, variant names and responder ids", () => {
-    fc.assert(
+  it("accepts byte strings for field names, variant names and responder ids", async () => {
+    await fc.assert(
       fc.property(consensusMessage, (message) => {
         expect(decodeConsensusMessage(withBytesForTexts(encodeConsensusMessage(message)))).toEqual(message);
       }),
@@ -215,8 +215,8 @@ describe("decodeConsensusMessage", () => {
     );
   });
 
-  it("rejects a mint to keys that are not curve points", () => {
-    const [tx] = fc.sample(mintTx, { numRuns: 1, seed: 1 });
+  it("rejects a mint to keys that are not curve points", async () => {
+    const [tx] = await fc.sample(mintTx, { numRuns: 1, seed: 1 });
     const prefix = { ...tx!.prefix, spendPublicKey: new Uint8Array(32).fill(0xff) };
     const x: ConsensusValue[] = [{ kind: "mintTx", tx: { ...tx!, prefix } }];
     const bad = { ...signed, message: { ...message, topic: { kind: "nominate", x, y: [] } as const } };
@@ -248,7 +248,7 @@ describe("decodeConsensusMessage", () => {
     );
   });
 
-  it("throws only ConsensusError for arbitrary input", () => {
+  it("throws only ConsensusError for arbitrary input", async () => {
     const attempt = (bytes: Uint8Array) => {
       try {
         decodeConsensusMessage(bytes);
@@ -256,8 +256,8 @@ describe("decodeConsensusMessage", () => {
         expect(error).toBeInstanceOf(ConsensusError);
       }
     };
-    fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), attempt));
-    fc.assert(
+    await fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), attempt));
+    await fc.assert(
       fc.property(consensusMessage, fc.nat(), fc.nat(255), fc.nat(), (any, place, byte, length) => {
         const cbor = encodeConsensusMessage(any);
         cbor[place % cbor.length] = byte;
@@ -269,8 +269,8 @@ describe("decodeConsensusMessage", () => {
 });
 
 describe("decodeTxProposeAad", () => {
-  it("decodes the output of encodeTxProposeAad", () => {
-    fc.assert(
+  it("decodes the output of encodeTxProposeAad", async () => {
+    await fc.assert(
       fc.property(nodeId, fc.string(), (originNode, relayedBy) => {
         expect(decodeTxProposeAad(encodeTxProposeAad({ originNode, relayedBy }))).toEqual({
           originNode,
@@ -293,7 +293,7 @@ describe("decodeTxProposeAad", () => {
 /** Returns the same CBOR with every text string replaced by a byte string. */
 function withBytesForTexts(cbor: Uint8Array): Uint8Array {
   const changed = cbor.slice();
-  for (let at = 0; at < cbor.length; ) {
+  for (let at = 0; at < cbor.length;) {
     const [major, info] = [cbor[at]! >> 5, cbor[at]! & 31];
     const width = info < 24 ? 0 : 2 ** (info - 24);
     const argument = width === 0 ? info : cbor.slice(at + 1, at + 1 + width).reduce((n, b) => n * 256 + b, 0);

@@ -13,7 +13,7 @@ import {
   mintTxPrefixHash,
   validateMintConfigTx,
 } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { ConsensusError } from "../error.ts";
 import { consensusValue } from "../messages/testing/arbitrary-message.ts";
@@ -50,8 +50,8 @@ const anyMintTransaction = consensusValue.filter(
 );
 
 describe("mint transaction files", () => {
-  it("round-trip through formatting and parsing", () => {
-    fc.assert(
+  it("round-trip through formatting and parsing", async () => {
+    await fc.assert(
       fc.property(anyMintTransaction, (any) => {
         expect(parseMintTransaction(formatMintTransaction(any))).toEqual(any);
       }),
@@ -76,8 +76,8 @@ describe("mint transaction files", () => {
     });
   });
 
-  it("throw only ConsensusError for arbitrary text", () => {
-    fc.assert(
+  it("throw only ConsensusError for arbitrary text", async () => {
+    await fc.assert(
       fc.property(anyMintTransaction, fc.nat(), fc.string({ maxLength: 3 }), (any, place, text) => {
         const file = formatMintTransaction(any);
         const at = place % file.length;

@@ -3,7 +3,7 @@ import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { mintConfigTxFromApi, mintTxFromApi } from "@mobilecoin-ts/transaction";
 import { ConsensusClientAPI, MintValidationResultCode } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { consensusValue } from "../messages/testing/arbitrary-message.ts";
 import { mintTxPrefix } from "./mint-prefix.ts";
@@ -95,7 +95,7 @@ describe("ConsensusNodeClient", () => {
     expect(await client.propose(mint)).toEqual({ kind: "accepted", blockCount: 12n });
     const any = consensusValue.filter((value): value is MintTransaction => value.kind !== "txHash");
     await fc.assert(
-      fc.asyncProperty(any, async (transaction) => {
+      fc.property(any, async (transaction) => {
         await client.propose(transaction);
         expect(fake.received.at(-1)).toEqual(transaction);
       }),

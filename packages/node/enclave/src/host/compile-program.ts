@@ -12,7 +12,7 @@ const BANNER =
   'import { createRequire as $createRequire } from "node:module"; const require = $createRequire(import.meta.url);';
 
 const OUTPUT_OPTIONS = {
-  target: "node22",
+  target: "node26",
   charset: "utf8",
   legalComments: "none",
   logLevel: "silent",

@@ -11,7 +11,7 @@ import {
   simulatedMeasurement,
 } from "@mobilecoin-ts/attestation";
 import { utf8 } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { decodeFrame, encodeFrame, type Frame } from "../frame.ts";
 import { decodeFailure, startSettingsCodec } from "../settings.ts";
@@ -335,7 +335,7 @@ describe("a hostile host", () => {
     const { worker, frames, settings, echo } = await bare();
     worker.postMessage(settings(1));
     await expect.poll(() => frames.length).toBe(1);
-    for (const garbage of fc.sample(fc.uint8Array({ maxLength: 60 }), 500)) {
+    for (const garbage of await fc.sample(fc.uint8Array({ maxLength: 60 }), { numRuns: 500 })) {
       // The first byte is not a valid frame kind.
       worker.postMessage(Uint8Array.of(0, ...garbage));
     }

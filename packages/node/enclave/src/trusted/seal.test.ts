@@ -1,5 +1,5 @@
 import { utf8 } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { seal, unseal } from "./seal.ts";
 import { deriveSealKey } from "./simulated-enclave-platform.ts";
@@ -12,8 +12,8 @@ const keys = keysOf(1, 2);
 const rejected = expect.objectContaining({ name: "EnclaveError", code: "Unseal" });
 
 describe("sealed bytes", () => {
-  test("can be unsealed by the same enclave with the same purpose and associated data", () => {
-    fc.assert(
+  test("can be unsealed by the same enclave with the same purpose and associated data", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), fc.string(), fc.uint8Array(), (plain, purpose, aad) => {
         expect(unseal(keys, purpose, seal(keys, purpose, plain, aad), aad)).toEqual(plain);
       }),

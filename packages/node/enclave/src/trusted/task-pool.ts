@@ -14,8 +14,7 @@ export interface TaskRequest {
 }
 
 export type TaskReply =
-  | { readonly id: number; readonly output: Uint8Array }
-  | { readonly id: number; readonly error: string };
+  { readonly id: number; readonly output: Uint8Array } | { readonly id: number; readonly error: string };
 
 interface PendingTask {
   /** The size of the input, which stands for the amount of work. */

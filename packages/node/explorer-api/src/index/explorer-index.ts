@@ -264,7 +264,7 @@ function descendingRange(first: bigint, second: bigint) {
 /** Returns the distinct first components of a table's keys, using one lookup per distinct value. */
 function distinctKeyPrefixes(table: Table): bigint[] {
   const found: bigint[] = [];
-  for (let start: Uint8Array = u64be(0n); ; ) {
+  for (let start: Uint8Array = u64be(0n); ;) {
     const [key] = table.getKeys({ start, limit: 1 });
     if (key === undefined) return found;
     const first = readU64be(key);

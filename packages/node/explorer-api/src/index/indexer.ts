@@ -60,7 +60,7 @@ export async function extendIndex(
     const from = index.blockCount();
     meter?.update(from, ledger().blockCount());
     const steps = [];
-    for (let next = from; steps.length < STEPS_PER_RANGE && next < ledger().blockCount(); ) {
+    for (let next = from; steps.length < STEPS_PER_RANGE && next < ledger().blockCount();) {
       const blocks = nextBlocks(ledger(), next);
       const outputs = blocks.flatMap(({ contents }) => contents.outputs);
       steps.push({ blocks, outputs, scanning: threads?.scan(outputs) });

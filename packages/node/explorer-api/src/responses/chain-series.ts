@@ -82,7 +82,7 @@ export function blockVersions(context: ExplorerContext): Api.BlockVersions {
   const count = context.blockCount();
   const versionOf = (index: bigint) => context.ledger().block(index).version;
   const versions: Api.BlockVersions["versions"][number][] = [];
-  for (let first = 0n; first < count; ) {
+  for (let first = 0n; first < count;) {
     const version = versionOf(first);
     versions.push({ version, firstBlock: `${first}`, time: timeAnswer(context, first) });
     let low = first + 1n;

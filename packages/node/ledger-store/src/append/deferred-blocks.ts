@@ -176,7 +176,7 @@ export class DeferredBlocks {
   *#collectRuns(end: bigint): Generator<number, Run[]> {
     const starts = this.#runs.listStarts();
     const runs: Run[] = [];
-    for (let first = this.#ledger.blockCount(); first < end; ) {
+    for (let first = this.#ledger.blockCount(); first < end;) {
       const run =
         this.#runs.find(first, (index) => this.#findStored(index)?.id) ??
         this.#tables.write(() => this.#rebuildRun(first, end, starts));

@@ -124,7 +124,7 @@ class DownloadQueue {
 
   async #fill(from: bigint, isFirstSingle: boolean): Promise<void> {
     const signal = this.#signal;
-    for (let index = from; ; ) {
+    for (let index = from; ;) {
       const left = (await abortable(this.#supply.findEnd(index), signal)) - index;
       if (left <= 0n) return;
       const limit = Number(left < MAX_RUN_BLOCKS ? left : MAX_RUN_BLOCKS);

@@ -1,5 +1,5 @@
 import type { QuorumSet } from "@mobilecoin-ts/scp";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { nodeNamed, quorumOf } from "../testing/fake-sources.ts";
 import { NetworkStateTracker } from "./network-state.ts";
@@ -70,9 +70,9 @@ describe("network state", () => {
     expect(network.isBlockingAndQuorum(["b:1", "c:1", "d:1"])).toBe(false);
   });
 
-  test("matches a simple count for flat sets", () => {
+  test("matches a simple count for flat sets", async () => {
     const names = ["a:1", "b:1", "c:1", "d:1", "e:1"];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: names.length }),
         fc.array(fc.integer({ min: 0, max: 20 }), { minLength: 5, maxLength: 5 }),

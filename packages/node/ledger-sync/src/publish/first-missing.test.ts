@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { firstMissing } from "./first-missing.ts";
 
@@ -7,7 +7,7 @@ test("finds the end of an archive with few requests", async () => {
     .tuple(fc.nat(10_000_000), fc.nat(10_000_000))
     .map((pair) => pair.toSorted((a, b) => a - b));
   await fc.assert(
-    fc.asyncProperty(cases, async ([published = 0, count = 0]) => {
+    fc.property(cases, async ([published = 0, count = 0]) => {
       let questions = 0;
       const next = await firstMissing(BigInt(count), async (index) => {
         questions += 1;

@@ -70,7 +70,7 @@ export class SignatureReader {
   #readMerged(index: bigint, add: (copy: BlockCopy) => void, signal: AbortSignal): Promise<void> {
     const first = index - (index % FILE_BLOCKS);
     return this.#limit(signal, async (limited, onData) => {
-      for (let next = first; next < first + FILE_BLOCKS; ) {
+      for (let next = first; next < first + FILE_BLOCKS;) {
         const run = await this.#merged.takeMerged?.(next, Number(FILE_BLOCKS), limited, onData);
         if (run === undefined) return;
         for (const copy of prepareFiles(run.blocks)) add(copy);

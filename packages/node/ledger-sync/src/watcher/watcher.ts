@@ -197,7 +197,7 @@ export class Watcher {
     if (first === undefined) return 0;
     let read = 0;
     const readNext = () => this.#read(source, first + BigInt(read), endCheckedAfterMs, signal);
-    for (let next: ReturnType<typeof readNext> | undefined = readNext(); next !== undefined; ) {
+    for (let next: ReturnType<typeof readNext> | undefined = readNext(); next !== undefined;) {
       const range: BlockData[] = [];
       let deadline: Promise<"late"> | undefined;
       while (next !== undefined && range.length < RANGE_BLOCKS) {

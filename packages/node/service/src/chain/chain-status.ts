@@ -20,14 +20,7 @@ export type ChainRole =
 
 /** A component on which a server can wait. */
 export type ChainDependency =
-  | "validators"
-  | "archives"
-  | "ledger"
-  | "watcher"
-  | "database"
-  | "ingest"
-  | "stores"
-  | "enclave";
+  "validators" | "archives" | "ledger" | "watcher" | "database" | "ingest" | "stores" | "enclave";
 
 /** A server's position on the chain. All heights are block counts. */
 export interface ChainStatus {

@@ -10,9 +10,7 @@ export interface BasicCredentials {
 
 /** The reason why authentication failed (04 section 2.9.1). */
 export type AuthenticationFailure =
-  | "Unauthenticated"
-  | "InvalidAuthorizationToken"
-  | "ExpiredAuthorizationToken";
+  "Unauthenticated" | "InvalidAuthorizationToken" | "ExpiredAuthorizationToken";
 
 type AuthenticationResult =
   | { readonly ok: true; readonly username: string | undefined }

@@ -3,9 +3,7 @@ import type { BasicCredentials } from "./authenticator.ts";
 const UTF8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 export type AuthorizationHeaderFailure =
-  | "Unsupported authorization method"
-  | "Invalid authorization header"
-  | "Invalid credentials";
+  "Unsupported authorization method" | "Invalid authorization header" | "Invalid credentials";
 
 /**
  * Parses an `authorization` header (04 section 2.9.1), and returns the credentials or the reason for failure. The

@@ -18,7 +18,7 @@ async function connectTo(interceptors: readonly Interceptor[], fault: Fault) {
   const server = createServer().listen(0, "127.0.0.1");
   cleanups.push(() => server.close());
   const connected = new Promise<Socket>((resolve) => server.once("connection", resolve));
-  server.on("stream", async (stream) => {
+  server.on("stream", async (stream: ServerHttp2Stream) => {
     await once(stream.resume(), "end");
     stream.on("error", () => {});
     if (stream.id !== 1) return fault(stream, await connected);

@@ -10,7 +10,6 @@ import { type HttpApp, nodeListener, sendError } from "./app.ts";
 import { corsWriter } from "./cors.ts";
 import { errorLocation, HttpError } from "./http-error.ts";
 import { type RequestPolicy, type RequestPolicyOptions, requestPolicy } from "./request-policy.ts";
-import { requestClassForUpgrades } from "./upgrade-filter.ts";
 
 /** Takes over a connection, as a WebSocket server does. */
 export type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => unknown;
@@ -83,7 +82,7 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
     connectionsCheckingInterval: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs) / 2,
     keepAliveTimeout: KEEP_ALIVE_MS,
     maxHeaderSize: MAX_HEADER_BYTES,
-    IncomingMessage: requestClassForUpgrades((request) => upgradeOf(request) !== undefined),
+    shouldUpgradeCallback: (request) => upgradeOf(request) !== undefined,
   };
   const server = tls === undefined ? createServer(settings) : createHttpsServer(settings, tls, logger);
   server.maxConnections = options.maxConnections ?? 1000;

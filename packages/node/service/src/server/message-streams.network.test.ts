@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:http2";
 import { Code } from "@connectrpc/connect";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { GrpcFrameReader, grpcFrame } from "../grpc-frame.ts";
 import { testServers } from "../testing/test-servers.ts";
@@ -32,8 +32,8 @@ async function connected(options: Partial<ServerOptions> = {}) {
 
 const closeOf = (emitter: NodeJS.EventEmitter) => new Promise((resolve) => emitter.once("close", resolve));
 
-test("parses messages regardless of chunk boundaries", () => {
-  fc.assert(
+test("parses messages regardless of chunk boundaries", async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.uint8Array({ maxLength: 300, size: "max" })),
       fc.array(fc.nat(20)),

@@ -1,5 +1,9 @@
 import { createServer as createHttp1Server } from "node:http";
-import { createServer as createHttp2Server, type ServerHttp2Session } from "node:http2";
+import {
+  createServer as createHttp2Server,
+  type ServerHttp2Session,
+  type ServerHttp2Stream,
+} from "node:http2";
 import { type AddressInfo, createServer as createTcpServer, type Server, type Socket } from "node:net";
 import { createServer as createTlsServer, type Server as TlsServer } from "node:tls";
 import type { ConnectRouter, Interceptor } from "@connectrpc/connect";
@@ -207,7 +211,7 @@ class RpcServer implements RunningServer {
     });
     // This server never listens. It only creates request objects for the streams that need them.
     const requests = createHttp2Server(onRequest);
-    this.#http2.on("stream", (stream, headers, flags, rawHeaders) => {
+    this.#http2.on("stream", (stream: ServerHttp2Stream, headers, flags, rawHeaders) => {
       if (!onStream(stream, headers, rawHeaders)) requests.emit("stream", stream, headers, flags, rawHeaders);
     });
     this.#http2.on("session", (session) => this.#watchSession(session, options));

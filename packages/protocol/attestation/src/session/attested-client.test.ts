@@ -1,5 +1,5 @@
 import { NoiseHandshake, utf8, x25519PublicKey } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 import { simulatedMeasurement } from "../simulation/measurement.ts";
 import {
@@ -67,8 +67,8 @@ test("the client and enclave establish a session after the client verifies the e
   expect(client.decrypt(reply)).toEqual(utf8("answer"));
 });
 
-test("rejects a handshake with any flipped byte, after which a new handshake succeeds", () => {
-  fc.assert(
+test("rejects a handshake with any flipped byte, after which a new handshake succeeds", async () => {
+  await fc.assert(
     fc.property(fc.nat(), fc.integer({ min: 1, max: 255 }), fc.boolean(), (at, flip, inRequest) => {
       const client = clientOf();
       const alter = (bytes: Uint8Array) => {

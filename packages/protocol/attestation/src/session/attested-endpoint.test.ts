@@ -1,5 +1,5 @@
 import { NoiseHandshake, utf8 } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { createDevelopmentRoot } from "../simulation/development-authority.ts";
 import {
@@ -190,8 +190,8 @@ describe("peers", () => {
     verificationError(() => b.peerEncrypt(channelId, NONE, NONE), "NotFound");
   });
 
-  test("rejects a handshake with any flipped byte", () => {
-    fc.assert(
+  test("rejects a handshake with any flipped byte", async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 0, max: 1, maxExcluded: true, noNaN: true }),
         fc.boolean(),

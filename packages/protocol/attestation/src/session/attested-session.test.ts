@@ -1,5 +1,5 @@
 import { NoiseCipherState, utf8 } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { AttestedSession } from "./attested-session.ts";
 import { nonceMessageCodec } from "./messages.ts";
@@ -18,8 +18,8 @@ function sides(counter = 0n) {
   };
 }
 
-test("rejects a flipped byte in the ciphertext or aad, and the session remains usable", () => {
-  fc.assert(
+test("rejects a flipped byte in the ciphertext or aad, and the session remains usable", async () => {
+  await fc.assert(
     fc.property(
       fc.uint8Array({ maxLength: 40 }),
       fc.uint8Array({ minLength: 1, maxLength: 8 }),

@@ -59,7 +59,7 @@ describe("an independent verifier", () => {
   test("accepts a simulated quote only under the development root", async () => {
     const { der } = (await developmentAuthority).root;
     expect((await judge("upToDate", der)).status).toBe("UpToDate");
-    await expect(judge("upToDate")).rejects.toThrow("Failed to verify certificate chain");
+    await expect(judge("upToDate")).rejects.toThrow("does not match the expected issuer");
   });
 
   test.each([

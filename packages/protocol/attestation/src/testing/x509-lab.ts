@@ -16,7 +16,9 @@ export interface Party {
 
 export function createParty(
   name: string,
-  { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" }),
+  { publicKey, privateKey }: { publicKey: KeyObject; privateKey: KeyObject } = generateKeyPairSync("ec", {
+    namedCurve: "P-256",
+  }),
 ): Party {
   const spki = new Uint8Array(publicKey.export({ format: "der", type: "spki" }));
   return { name: distinguishedName(name), spki, privateKey };
@@ -61,7 +63,7 @@ export function editDer(
 ): Uint8Array {
   const { tag, content } = new DerReader(bytes, "test").next();
   const members: Uint8Array[] = [];
-  for (const reader = new DerReader(content, "test"); !reader.done; ) members.push(reader.next().encoded);
+  for (const reader = new DerReader(content, "test"); !reader.done;) members.push(reader.next().encoded);
   const edited =
     index === undefined ? edit(members) : members.with(index, editDer(members[index]!, path, edit));
   return der.sequence(...edited).with(0, tag);

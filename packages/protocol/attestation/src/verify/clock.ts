@@ -47,7 +47,7 @@ export function diagnoseRejection(
   const first = findDateError(rejection);
   if (first === undefined) return rejection;
   const direction = Math.sign(first.nearestValidTime - time.getTime());
-  for (let candidate = first.nearestValidTime; ; ) {
+  for (let candidate = first.nearestValidTime; ;) {
     try {
       verifyAt(new Date(candidate));
       return createClockError(first.error, time, new Date(candidate));

@@ -1,7 +1,7 @@
 import { sign } from "node:crypto";
 import { concat, utf8 } from "@mobilecoin-ts/crypto";
 import { base64 } from "@scure/base";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { LAB_PROGRAM, LAB_TIME, labEvidence } from "../testing/evidence-lab.ts";
 import { getRsaKeys } from "../testing/rsa-keys.ts";

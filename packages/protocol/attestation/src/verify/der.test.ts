@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { der } from "../simulation/der-writer.ts";
 import { DER_TAG, DerReader, dottedOid, readDerSequence, smallInteger, wholeBits } from "./der.ts";
@@ -7,8 +7,8 @@ const rejected = expect.objectContaining({ code: "Der" });
 const one = (bytes: Uint8Array) => new DerReader(bytes, "test").next();
 
 describe("DER", () => {
-  test("parses the writer's output", () => {
-    fc.assert(
+  test("parses the writer's output", async () => {
+    await fc.assert(
       fc.property(fc.nat(0xffff_ffff), fc.uint8Array({ maxLength: 300 }), (number, octets) => {
         const members = readDerSequence(der.sequence(der.integer(number), der.octets(octets)), "test");
         expect(smallInteger(members.next(DER_TAG.integer), "test")).toBe(number);
@@ -16,7 +16,7 @@ describe("DER", () => {
         members.end();
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 }), fc.nat(39), fc.array(fc.nat(1 << 30)), (a, b, rest) => {
         const dotted = [a, b, ...rest].join(".");
         expect(dottedOid(one(der.oid(dotted)), "test")).toBe(dotted);

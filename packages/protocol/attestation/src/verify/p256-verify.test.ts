@@ -1,6 +1,6 @@
 import { concat } from "@mobilecoin-ts/crypto";
 import { p256 } from "@noble/curves/nist.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { nativeP256, portableP256 } from "./p256-verify.ts";
 
@@ -10,8 +10,8 @@ const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: 
 const scalar = (value: bigint): Uint8Array =>
   Uint8Array.from(value.toString(16).padStart(64, "0").match(/../g)!, (byte) => Number.parseInt(byte, 16));
 
-test("OpenSSL and the portable verifier accept and reject the same signatures, with high or low s", () => {
-  fc.assert(
+test("OpenSSL and the portable verifier accept and reject the same signatures, with high or low s", async () => {
+  await fc.assert(
     fc.property(bytes(48), fc.uint8Array({ maxLength: 100 }), fc.nat(), (seed, message, position) => {
       const { secretKey } = p256.keygen(seed);
       const point = p256.getPublicKey(secretKey, false);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { AttestationError } from "../error.ts";
 import { type JsonNode, JsonObjectReader, parseStrictJson } from "./strict-json.ts";
@@ -20,8 +20,8 @@ const serde = expect.objectContaining({ code: "Serde" });
 const objectOf = (text: string) => new JsonObjectReader(parseStrictJson(text, "test"), "test");
 
 describe("strict JSON parsing", () => {
-  test("accepts and rejects the same input as JSON.parse", () => {
-    fc.assert(
+  test("accepts and rejects the same input as JSON.parse", async () => {
+    await fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 5 }), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, undefined, indent);
         const node = parseStrictJson(text, "test");
@@ -29,7 +29,7 @@ describe("strict JSON parsing", () => {
         expect(node.raw).toBe(text);
       }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.string({ unit: fc.constantFrom(...'{}[]",:0123456789.eE+-truefalsn\\u \n\u0001'), maxLength: 12 }),
         (text) => {

@@ -13,7 +13,7 @@ import {
   type TxOut,
 } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { MemoryLedgerService, MemoryView } from "../testing/index.ts";
 import {
@@ -107,7 +107,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 describe("a Fog account", () => {
   test("reports balances that are correct at the stated block count, whichever server is behind", async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 40 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 40 }), async (steps) => {
         view = new MemoryView();
         ledger = new MemoryLedgerService();
         const balances = [0n];

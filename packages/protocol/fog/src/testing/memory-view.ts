@@ -23,9 +23,7 @@ import {
 } from "../view-messages.ts";
 
 type UserEvent =
-  | { readonly rng: RngRecord }
-  | { readonly ended: EndedInvocation }
-  | { readonly missed: BlockRange };
+  { readonly rng: RngRecord } | { readonly ended: EndedInvocation } | { readonly missed: BlockRange };
 
 interface Invocation {
   readonly id: bigint;

@@ -108,7 +108,7 @@ export class StrictPhone {
     const exhausted = new Set<Invocation>();
     let pending = [...this.#invocations];
     let target: bigint | undefined;
-    for (let round = 0; ; ) {
+    for (let round = 0; ;) {
       const plan = planQuery(pending, QUERY_SIZES[Math.min(round, QUERY_SIZES.length - 1)]!);
       if (this.sdk === "android" || plan.size > 0) round++;
       const response = await queryView({

@@ -49,7 +49,7 @@ export function liveNodes({ nodes, quorumSets, liars, dead }: Topology): Readonl
   const live = new Map(
     nodes.map((node, i) => [nodeKey(node), i] as const).filter(([, i]) => !liars.has(i) && !dead.has(i)),
   );
-  for (let before = -1; before !== live.size; ) {
+  for (let before = -1; before !== live.size;) {
     before = live.size;
     for (const [key, i] of live) {
       if (!isSatisfied(quorumSets[i] as QuorumSet, (other) => live.has(other))) live.delete(key);

@@ -67,7 +67,7 @@ export class HeardMessages<V> {
 
   /** Returns the lowest counter, starting at `from`, that no blocking set exceeds (04 section 2.4.5). */
   unblockingCounter(from: number): number {
-    for (let counter = from; ; ) {
+    for (let counter = from; ;) {
       const isBeyond = when<V>((message) => ballotCounter(message) > counter);
       const ahead = this.blocking(isBeyond, true);
       if (ahead === undefined) return counter;

@@ -108,8 +108,8 @@ const byKey = ({ messages, ...rest }: Slot<number>["state"]) => ({
 const runs = { numRuns: inject("isFullSize") ? 1500 : 200 };
 
 describe("a slot with arbitrary input", () => {
-  test("sends only well-formed statements about valid values", () => {
-    fc.assert(
+  test("sends only well-formed statements about valid values", async () => {
+    await fc.assert(
       fc.property(inputs, (steps) => {
         const slot = new Slot(config);
         for (const step of steps) {
@@ -123,8 +123,8 @@ describe("a slot with arbitrary input", () => {
     );
   });
 
-  test("never regresses in its phase, counter, accepted and confirmed values, or externalized values", () => {
-    fc.assert(
+  test("never regresses in its phase, counter, accepted and confirmed values, or externalized values", async () => {
+    await fc.assert(
       fc.property(inputs, (steps) => {
         const slot = new Slot(config);
         for (const step of steps) {
@@ -149,8 +149,8 @@ describe("a slot with arbitrary input", () => {
     );
   });
 
-  test("ignores duplicate and older messages", () => {
-    fc.assert(
+  test("ignores duplicate and older messages", async () => {
+    await fc.assert(
       fc.property(inputs, fc.array(message, { maxLength: 4 }), (steps, messages) => {
         const slot = new Slot(config);
         for (const step of steps) perform(slot, step);
@@ -168,12 +168,12 @@ describe("a slot with arbitrary input", () => {
     );
   });
 
-  test("does not depend on the order of messages in a batch", () => {
+  test("does not depend on the order of messages in a batch", async () => {
     const batch = fc.uniqueArray(message, { maxLength: 4, selector: ({ sender }) => sender.responderId });
     const two = batch.chain((messages) =>
       fc.tuple(fc.constant(messages), fc.shuffledSubarray(messages, { minLength: messages.length })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(inputs, two, (steps, [one, other]) => {
         const [first, second] = [new Slot(config), new Slot(config)];
         for (const step of steps) expect(perform(second, step)).toEqual(perform(first, step));
@@ -184,8 +184,8 @@ describe("a slot with arbitrary input", () => {
     );
   });
 
-  test("behaves identically after a restart", () => {
-    fc.assert(
+  test("behaves identically after a restart", async () => {
+    await fc.assert(
       fc.property(inputs, inputs, (before, after) => {
         const slot = new Slot(config);
         for (const step of before) perform(slot, step);

@@ -85,7 +85,7 @@ function isInQuorum(
     messages.filter(says).map(({ sender, quorumSet: theirs }) => [nodeKey(sender), theirs]),
   );
   sets.set(nodeKey(idOf(1)), set);
-  for (let before = -1; before !== sets.size; ) {
+  for (let before = -1; before !== sets.size;) {
     before = sets.size;
     for (const [key, theirs] of sets) if (!isSatisfied(theirs, (other) => sets.has(other))) sets.delete(key);
   }
@@ -106,8 +106,8 @@ const reaches = (ballots: readonly Ballot<number>[], target: Ballot<number>) =>
 const includes = (stated: CounterRange | undefined, point: number) =>
   stated !== undefined && stated.low <= point && point <= stated.high;
 
-test("accepts a ballot as prepared if and only if a quorum votes for it or a blocking set accepts it", () => {
-  fc.assert(
+test("accepts a ballot as prepared if and only if a quorum votes for it or a blocking set accepts it", async () => {
+  await fc.assert(
     fc.property(received, own, (network, state) => {
       const accepted = votesOf(network).acceptedPrepared(state);
       const confirmed = votesOf(network).confirmedPrepared(accepted);
@@ -124,8 +124,8 @@ test("accepts a ballot as prepared if and only if a quorum votes for it or a blo
   );
 });
 
-test("accepts or confirms a range as committed if and only if the definition holds for some counter, and it holds at both ends", () => {
-  fc.assert(
+test("accepts or confirms a range as committed if and only if the definition holds for some counter, and it holds at both ends", async () => {
+  await fc.assert(
     fc.property(received, own, (network, state) => {
       const votes = votesOf(network);
       const accepted = votes.acceptedCommitted(state);

@@ -1,6 +1,6 @@
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { blockVersion } from "../tx-out/block-version.ts";
 import { txOutEquals } from "../tx-out/tx-out.ts";
@@ -21,8 +21,8 @@ function options(realIndex = 3): InputCredentialsOptions {
 }
 
 describe("input credentials", () => {
-  test("sorts the ring with its proofs and tracks the real index", () => {
-    fc.assert(
+  test("sorts the ring with its proofs and tracks the real index", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 10 }), (realIndex) => {
         const credentials = inputCredentials(options(realIndex));
         const keys = credentials.ring.map(({ publicKey }) => publicKey);

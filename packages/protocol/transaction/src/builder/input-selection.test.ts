@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { selectInputs } from "./input-selection.ts";
 
@@ -14,8 +14,8 @@ function sums(values: readonly bigint[], count: number): bigint[] {
     .map((choice) => choice.reduce((a, b) => a + b, 0n));
 }
 
-test("agrees with an exhaustive search", () => {
-  fc.assert(
+test("agrees with an exhaustive search", async () => {
+  await fc.assert(
     fc.property(
       values,
       fc.bigInt({ min: 0n, max: 120n }),
@@ -53,14 +53,14 @@ test("selects at least 1 and at most 16 inputs", () => {
   expect(() => selectInputs(ones, 1n, 0)).toThrow(RangeError);
 });
 
-test("selects the oldest outputs that still allow the target to be reached in a large wallet", () => {
+test("selects the oldest outputs that still allow the target to be reached in a large wallet", async () => {
   const many = fc.array(fc.bigInt({ min: 0n, max: 1000n }), { minLength: 250, maxLength: 800 });
   const best = (values: readonly bigint[], count: number) =>
     [...values]
       .sort((a, b) => Number(b - a))
       .slice(0, count)
       .reduce((a, b) => a + b, 0n);
-  fc.assert(
+  await fc.assert(
     fc.property(many, fc.integer({ min: 1, max: 16 }), fc.nat({ max: 100 }), (values, limit, percent) => {
       const target = (best(values, limit) * BigInt(percent)) / 100n;
       const expected: number[] = [];

@@ -1,7 +1,7 @@
 import { AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
 import { compareBytes, concat, cryptoBoxDecrypt } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseMemo } from "../memos/memo.ts";
 import { GiftCodeSenderMemoBuilder } from "../memos/memo-builders/gift-code-sender-memo-builder.ts";
@@ -368,8 +368,8 @@ describe("amounts", () => {
   const versions = fc.constantFrom(...VERSIONS);
   const values = fc.array(fc.bigInt({ min: 0n, max: 1n << 60n }), { minLength: 1, maxLength: 3 });
 
-  test("produce a valid transaction whenever they balance", () => {
-    fc.assert(
+  test("produce a valid transaction whenever they balance", async () => {
+    await fc.assert(
       fc.property(versions, values, values, fc.nat(1000), (version, inputs, outputs, seed) => {
         const paid = outputs.reduce((sum, value) => sum + value, FEE.value);
         const inputSum = inputs.reduce((sum, value) => sum + value, 0n);
@@ -385,13 +385,13 @@ describe("amounts", () => {
     );
   });
 
-  test("produce a valid transaction if each of several tokens balances", () => {
+  test("produce a valid transaction if each of several tokens balances", async () => {
     const tokens = fc.constantFrom(0n, 1n, 8192n, (1n << 64n) - 1n);
     const payments = fc.array(fc.record({ value: fc.bigInt({ min: 0n, max: 1n << 61n }), tokenId: tokens }), {
       minLength: 1,
       maxLength: 4,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(V3, blockVersion(4)), payments, fc.nat(1000), (version, paid, seed) => {
         const { world, alice, bob, builder, signer } = setUp(version, { random: seededRandom(seed) });
         const totals = new Map([[FEE.tokenId, FEE.value]]);
@@ -409,8 +409,8 @@ describe("amounts", () => {
     );
   });
 
-  test("are rejected at signing if they do not balance", () => {
-    fc.assert(
+  test("are rejected at signing if they do not balance", async () => {
+    await fc.assert(
       fc.property(versions, fc.bigInt({ min: -600_000_000n, max: 1n << 40n }), (version, error) => {
         fc.pre(error !== 0n);
         const { builder, bob, credentials, signer } = setUp(version);

@@ -1,7 +1,7 @@
 import { type PublicAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { type Point, Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { commit } from "../proofs/pedersen.ts";
 import { SignedContingentInputBuilder } from "../swaps/sci-builder.ts";
@@ -369,7 +369,7 @@ describe("summary verifier errors", () => {
 });
 
 describe("balances", () => {
-  test("are sorted by entity and then by token, and include zero amounts", () => {
+  test("are sorted by entity and then by token, and include zero amounts", async () => {
     const entity = fc.oneof(
       fc.constant({ kind: "ourself" as const }),
       fc.constant({ kind: "swap" as const }),
@@ -379,7 +379,7 @@ describe("balances", () => {
       })),
     );
     const rank = { ourself: 0, address: 1, swap: 2 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(entity, fc.bigInt({ min: 0n, max: 4n })), { maxLength: 32 }),
         (records) => {

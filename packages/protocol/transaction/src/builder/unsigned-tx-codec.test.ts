@@ -3,7 +3,7 @@ import { concat } from "@mobilecoin-ts/crypto";
 import { Scalar } from "@mobilecoin-ts/curve";
 import { WireError } from "@mobilecoin-ts/wire";
 import { UnsignedTxSchema } from "@mobilecoin-ts/wire/gen/external_pb";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TransactionError } from "../error.ts";
 import { SignedContingentInputBuilder } from "../swaps/sci-builder.ts";
@@ -150,8 +150,8 @@ describe("encoded unsigned transactions", () => {
     expect(kinds).toEqual(["subaddressIndex", "onetimeKey"]);
   });
 
-  test("either fail with a typed error or can be re-encoded, for arbitrary bytes", () => {
-    fc.assert(
+  test("either fail with a typed error or can be re-encoded, for arbitrary bytes", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(encoded.length - 1), fc.nat(255)), { minLength: 1, maxLength: 8 }),
         fc.nat(encoded.length),

@@ -1,5 +1,5 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { rejection } from "../tx-out/testing.ts";
 import { parseMemo } from "./memo.ts";
@@ -16,8 +16,8 @@ test("decrypts the mainnet memo from 02 section 5.1", () => {
   );
 });
 
-test("decryption reverses encryption", () => {
-  fc.assert(
+test("decryption reverses encryption", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 66, maxLength: 66 }), (payload) => {
       expect(decryptMemo(encryptMemo(payload, sharedSecret), sharedSecret)).toEqual(payload);
     }),

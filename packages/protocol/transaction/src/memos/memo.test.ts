@@ -1,5 +1,5 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { rejection } from "../tx-out/testing.ts";
 import { formatMemo, type Memo, type MemoKind, type MemoOf, memoTypeOf, parseMemo } from "./memo.ts";
@@ -42,8 +42,8 @@ const anyMemo = fc.oneof(
   kind("destinationWithPaymentIntentId", { ...destination, paymentIntentId: u64 }),
 ) as fc.Arbitrary<Memo>;
 
-test("every kind of memo round-trips", () => {
-  fc.assert(
+test("every kind of memo round-trips", async () => {
+  await fc.assert(
     fc.property(anyMemo, (memo) => {
       const payload = formatMemo(memo);
       expect(payload.length).toBe(66);
@@ -53,8 +53,8 @@ test("every kind of memo round-trips", () => {
   );
 });
 
-test("any 66-byte payload either parses or fails with a memo error", () => {
-  fc.assert(
+test("any 66-byte payload either parses or fails with a memo error", async () => {
+  await fc.assert(
     fc.property(bytes(66), fc.integer({ min: 0, max: 2 }), fc.integer({ min: 0, max: 5 }), (data, a, b) => {
       data[0] = a;
       data[1] = b;

@@ -3,7 +3,7 @@ import { bytesToHex, ed25519PublicKey, ed25519Sign, type SignerSet } from "@mobi
 import { Point } from "@mobilecoin-ts/curve";
 import { WireError } from "@mobilecoin-ts/wire";
 import * as Api from "@mobilecoin-ts/wire/gen/external_pb";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TransactionError } from "../error.ts";
 import {
@@ -70,8 +70,8 @@ const mintConfigTx: fc.Arbitrary<MintConfigTx> = fc.record({
 const validated: fc.Arbitrary<ValidatedMintConfigTx> = fc.record({ mintConfigTx, signerSet });
 
 describe("mint transactions", () => {
-  test("round-trip through both the ledger and API encodings", () => {
-    fc.assert(
+  test("round-trip through both the ledger and API encodings", async () => {
+    await fc.assert(
       fc.property(mintTx, (tx) => {
         const bytes = mintTxCodec.encode(tx);
         expect(mintTxCodec.decode(bytes)).toEqual(tx);
@@ -84,7 +84,7 @@ describe("mint transactions", () => {
       }),
       { numRuns: 50 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(validated, (tx) => {
         const bytes = validatedMintConfigTxCodec.encode(tx);
         expect(validatedMintConfigTxCodec.decode(bytes)).toEqual(tx);
@@ -100,8 +100,8 @@ describe("mint transactions", () => {
     );
   });
 
-  test("must contain valid points when decoded, unlike outputs", () => {
-    const [tx] = fc.sample(mintTx, 1);
+  test("must contain valid points when decoded, unlike outputs", async () => {
+    const [tx] = await fc.sample(mintTx, { numRuns: 1 });
     for (const key of ["viewPublicKey", "spendPublicKey"] as const) {
       const mutated = mintTxCodec.encode({ ...tx!, prefix: { ...tx!.prefix, [key]: NO_KEY } });
       expect(() => mintTxCodec.decode(mutated)).toThrow(WireError);

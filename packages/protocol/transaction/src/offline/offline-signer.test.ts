@@ -1,6 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Point } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { rejections, thrown } from "../builder/testing-rejection.ts";
 import { seededRandom } from "../builder/testing-world.ts";
@@ -94,8 +94,8 @@ describe("key images", () => {
     }
   });
 
-  test("use decimal strings for subaddress indices across the full u64 range", () => {
-    fc.assert(
+  test("use decimal strings for subaddress indices across the full u64 range", async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }), (subaddress) => {
         const request = { accountId: ID, txos: [{ subaddress, txOutPublicKey: ID }] };
         expect(txoSyncRequestFile.parse(txoSyncRequestFile.format(request))).toEqual(request);

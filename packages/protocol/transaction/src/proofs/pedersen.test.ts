@@ -1,6 +1,6 @@
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { commit, commitWithTable, valueGenerator } from "./pedersen.ts";
 
@@ -29,8 +29,8 @@ describe("commit", () => {
     expect(commitWithTable(5n, Scalar.ONE, 1000n).encode()).toEqual(first);
   });
 
-  test("equals v·H_t + b·G, with or without a precomputed table", () => {
-    fc.assert(
+  test("equals v·H_t + b·G, with or without a precomputed table", async () => {
+    await fc.assert(
       fc.property(u64, u64, u64, (value, blinding, tokenId) => {
         const b = Scalar.fromBigInt(blinding);
         const expected = valueGenerator(tokenId)

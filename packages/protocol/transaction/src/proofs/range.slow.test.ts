@@ -1,7 +1,7 @@
 import { Point, type RandomBytes, Scalar } from "@mobilecoin-ts/curve";
 import { sha512 } from "@noble/hashes/sha2.js";
 import { bytesToHex } from "@noble/hashes/utils.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TransactionError } from "../error.ts";
 import { vectorGenerators } from "./bulletproof-generators.ts";
@@ -160,8 +160,8 @@ describe("proveRange and verifyRange", () => {
     expect(proven([7n, 8n], 0n, 4).proof).not.toEqual(proven([7n, 8n], 0n, 3).proof);
   });
 
-  test("proofs verify for arbitrary values and blinding factors", () => {
-    fc.assert(
+  test("proofs verify for arbitrary values and blinding factors", async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.bigInt({ min: 0n, max: 255n }), { minLength: 1, maxLength: 2 }),
         fc.bigInt({ min: 0n, max: MAX }),
@@ -184,11 +184,11 @@ describe("proveRange and verifyRange", () => {
     }
   });
 
-  test("rejects arbitrary bytes with a typed error", () => {
+  test("rejects arbitrary bytes with a typed error", async () => {
     const { parameters, commitments } = provenSmall(8, [9n]);
     const lengths = fc.constantFrom(0, 1, 9, 13, 15, 17).map((elements) => elements * 32);
     const bytes = lengths.chain((length) => fc.uint8Array({ minLength: length, maxLength: length + 1 }));
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, (proof) => {
         const [failure] = verifyRangeStatements([{ parameters, commitments, proof }]);
         expect(["FormatError", "VerificationError"]).toContain(failure?.error.code);

@@ -1,7 +1,7 @@
 import { Point, type RandomBytes, Scalar } from "@mobilecoin-ts/curve";
 import { sha512 } from "@noble/hashes/sha2.js";
 import { concatBytes } from "@noble/hashes/utils.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TransactionError } from "../error.ts";
 import { keyImageOf } from "./key-image.ts";
@@ -161,8 +161,8 @@ describe("signRing and verifyRing", () => {
     }
   });
 
-  test("signatures verify for any ring, position, amount and token", () => {
-    fc.assert(
+  test("signatures verify for any ring, position, amount and token", async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 12 }).chain((size) => fc.tuple(fc.constant(size), fc.nat(size - 1))),
         fc.nat(),

@@ -1,7 +1,7 @@
 import { AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeEach, describe, expect, test } from "vitest";
 import { MAX_TOMBSTONE_BLOCK } from "../builder/fog-resolver.ts";
 import { reservedSubaddresses } from "../builder/reserved-subaddresses.ts";
@@ -221,10 +221,10 @@ describe("a partially fillable offer", () => {
     );
   });
 
-  test("never gives the signer a worse rate than offered, for any fill", () => {
+  test("never gives the signer a worse rate than offered, for any fill", async () => {
     const price = 4_999n;
     const sci = market.partialOffer(0n, price);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 1_000n }), (taken) => {
         const [inMob, inUsd] = sciBalance(sci, taken);
         expect(inUsd).toEqual({ tokenId: USD, value: -taken });

@@ -1,7 +1,7 @@
 import { AccountKey, CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { cryptoBoxOpen } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TransactionError } from "../error.ts";
 import { parseMemo } from "../memos/memo.ts";
@@ -29,8 +29,8 @@ function create(options: Partial<CreateTxOutOptions> = {}) {
   });
 }
 
-test("only the recipient can unmask and spend an output, for any of their subaddresses", () => {
-  fc.assert(
+test("only the recipient can unmask and spend an output, for any of their subaddresses", async () => {
+  await fc.assert(
     fc.property(
       fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),
       fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }),

@@ -1,5 +1,5 @@
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { commit } from "../proofs/pedersen.ts";
 import { blockVersion } from "./block-version.ts";
@@ -21,8 +21,8 @@ const version = fc.constantFrom(1 as const, 2 as const);
 const sharedSecret = Point.multiplyBase(Scalar.fromBigInt(7n)).encode();
 const amount = { value: 1_000n, tokenId: 3n };
 
-test("recovering an amount reverses masking it", () => {
-  fc.assert(
+test("recovering an amount reverses masking it", async () => {
+  await fc.assert(
     fc.property(version, u64, u64, secret, (version, value, tokenId, secret) => {
       const { maskedAmount, unmasked } = maskAmount(version, { value, tokenId }, secret);
       expect(maskedAmount.version).toBe(version);

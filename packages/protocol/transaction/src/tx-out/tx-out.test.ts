@@ -1,6 +1,6 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { WireError } from "@mobilecoin-ts/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   type TxOut,
@@ -70,7 +70,7 @@ describe("codec", () => {
     expect(hex(txOutCodec.encode(v1))).toBe(`0a37${amount}${rest}`);
   });
 
-  test("round-trips", () => {
+  test("round-trips", async () => {
     const part = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
     const anyTxOut = fc.record({
       maskedAmount: fc.option(
@@ -87,7 +87,7 @@ describe("codec", () => {
       eFogHint: part(84),
       eMemo: fc.option(part(66), { nil: undefined }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(anyTxOut, (txOut) => {
         const decoded = txOutCodec.decode(txOutCodec.encode(txOut));
         expect(txOutEquals(decoded, txOut)).toBe(true);

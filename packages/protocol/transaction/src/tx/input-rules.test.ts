@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { TestWorld } from "../builder/testing-world.ts";
 import type { Amount } from "../tx-out/amount.ts";
@@ -131,9 +131,9 @@ describe("a partial fill", () => {
     expect(fill(99n, 0n)).toEqual(short);
   });
 
-  test("is compared exactly, by cross-multiplying 64-bit values", () => {
+  test("is compared exactly, by cross-multiplying 64-bit values", async () => {
     const max = (1n << 64n) - 1n;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.bigInt(1n, max),
         fc.bigInt(1n, max),
@@ -316,8 +316,8 @@ describe("a revealed amount", () => {
   });
 });
 
-test("input rules round-trip, and default rules encode to zero bytes", () => {
-  fc.assert(
+test("input rules round-trip, and default rules encode to zero bytes", async () => {
+  await fc.assert(
     fc.property(arbitraryInputRules, (rules) => {
       const bytes = inputRulesCodec.encode(rules);
       expect(inputRulesCodec.decode(bytes)).toEqual(rules);

@@ -1,5 +1,5 @@
 import { type Codec, type DecodeOptions, f, message, WireError } from "@mobilecoin-ts/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   declaredElementCodec,
@@ -47,8 +47,8 @@ function expectSameOutcome(bytes: Uint8Array, options: DecodeOptions): void {
   expect(outcome(ours, bytes, options)).toEqual(outcome(declared, bytes, options));
 }
 
-test("the fast path writes elements exactly like the schema codec", () => {
-  fc.assert(
+test("the fast path writes elements exactly like the schema codec", async () => {
+  await fc.assert(
     fc.property(elements, form, (value, order) => {
       expect(ours.encode(value, order)).toEqual(declared.encode(value, order));
     }),
@@ -56,8 +56,8 @@ test("the fast path writes elements exactly like the schema codec", () => {
   );
 });
 
-test("the fast path reads elements like the schema codec, including duplicates and limits", () => {
-  fc.assert(
+test("the fast path reads elements like the schema codec, including duplicates and limits", async () => {
+  await fc.assert(
     fc.property(elements, elements, form, fc.nat(3), fc.nat(26), (a, b, form, maxDepth, maxMessages) => {
       const bytes = Uint8Array.of(...declared.encode(a, form), ...declared.encode(b, form));
       for (const limits of [{}, { maxDepth }, { maxMessages }]) expectSameOutcome(bytes, { form, ...limits });
@@ -84,7 +84,7 @@ test("both codecs read a hash with a trailing field identically", () => {
   expectSameOutcome(Uint8Array.of(0x0a, 44, ...range, ...longerHash), {});
 });
 
-test("packed proofs decode like plain ones, including altered encodings and limits", () => {
+test("packed proofs decode like plain ones, including altered encodings and limits", async () => {
   const declare = (codec: Codec<TxOutMembershipProof>) =>
     message<{ readonly proofs: readonly TxOutMembershipProof[] }>("Proofs", { proofs: f.repeated(1, codec) });
   const [plain, packed] = [declare(membershipProofCodec), declare(packedProofCodec)];
@@ -103,7 +103,7 @@ test("packed proofs decode like plain ones, including altered encodings and limi
     { requiredKeys: [] },
   );
   const change = fc.option(fc.tuple(fc.nat(), fc.nat(255)), { freq: 2 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(proof, { maxLength: 3 }), change, limits, (proofs, altered, options) => {
       const bytes = plain.encode({ proofs });
       if (altered !== null && bytes.length > 0) bytes[altered[0] % bytes.length] = altered[1];

@@ -1,7 +1,7 @@
 import { bytesToHex, concat, utf8 } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import { blake2b } from "@noble/hashes/blake2.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { seededRandom, TestWorld } from "../builder/testing-world.ts";
 import { MAX_BLOCK_VERSION } from "../tx-out/block-version.ts";
@@ -165,7 +165,7 @@ describe("a membership proof", () => {
     expect(verdict(mutated, ledger.txOuts[0])).toEqual(["membership: IncorrectLeafHash"]);
   });
 
-  test("round-trips with arbitrary field values", () => {
+  test("round-trips with arbitrary field values", async () => {
     const u64 = fc.bigInt(0n, MAX_U64);
     const anyProof = fc.record({
       index: u64,
@@ -178,7 +178,7 @@ describe("a membership proof", () => {
         { maxLength: 4 },
       ),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(anyProof, (value) => {
         const bytes = membershipProofCodec.encode(value);
         const decoded = membershipProofCodec.decode(bytes);

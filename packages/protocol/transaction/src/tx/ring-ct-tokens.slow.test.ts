@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { blockVersion } from "../tx-out/block-version.ts";
 import { groupByToken } from "./ring-ct-tokens.ts";
@@ -17,7 +17,7 @@ test("sorts tokens numerically, preserves entry order and always includes the fe
   expect(groupByToken(9n, entries).map(({ tokenId }) => tokenId)).toEqual([9n, 10n, 1n << 63n]);
 });
 
-test("any balanced mix of tokens produces a valid transaction", () => {
+test("any balanced mix of tokens produces a valid transaction", async () => {
   const fee = { value: 400_000_000n, tokenId: 0n };
   const token = fc.record({
     tokenId: fc.oneof(fc.bigInt(1n, 12n), fc.bigInt(1n, (1n << 64n) - 1n)),
@@ -25,7 +25,7 @@ test("any balanced mix of tokens produces a valid transaction", () => {
     part: fc.double({ min: 0, max: 1, noNaN: true }),
   });
   const tokens = fc.uniqueArray(token, { maxLength: 3, selector: ({ tokenId }) => tokenId });
-  fc.assert(
+  await fc.assert(
     fc.property(tokens, fc.constantFrom(3, 4), (mix, version) => {
       const inputs = [fee, ...mix.map(({ tokenId, value }) => ({ tokenId, value }))];
       const outputs = [

@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { TxOut } from "../tx-out/tx-out.ts";
 import { type InputRules, inputRulesDigest } from "./input-rules.ts";
@@ -96,8 +96,8 @@ describe("a summary", () => {
     ).toEqual([false]);
   });
 
-  test("can be encoded for devices", () => {
-    fc.assert(
+  test("can be encoded for devices", async () => {
+    await fc.assert(
       fc.property(arbitraryTxPrefix, (any) => {
         const commitments = any.inputs.map((_, i) => new Uint8Array(32).fill(i));
         const summary = summarizeTx(any, commitments);

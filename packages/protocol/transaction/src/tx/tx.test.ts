@@ -1,7 +1,7 @@
 import { BinaryWriter, WireType } from "@bufbuild/protobuf/wire";
 import { bytesToHex, concat } from "@mobilecoin-ts/crypto";
 import { ORDER, Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { TxOut } from "../tx-out/tx-out.ts";
 import { txOutCodec } from "../tx-out/tx-out.ts";
@@ -55,8 +55,8 @@ const tx: Tx = {
 };
 
 describe("the ledger encoding", () => {
-  test("round-trips every transaction", () => {
-    fc.assert(
+  test("round-trips every transaction", async () => {
+    await fc.assert(
       fc.property(arbitraryTx, (value) => {
         const bytes = txCodec.encode(value);
         const decoded = txCodec.decode(bytes);

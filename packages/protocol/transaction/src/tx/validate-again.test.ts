@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 import { blockVersion } from "../tx-out/block-version.ts";
 import { MAX_TOMBSTONE_BLOCKS } from "../tx-out/constants.ts";
@@ -92,12 +92,12 @@ describe("revalidating a valid transaction with", () => {
     expect(rejectionsOf(() => validateProven(tx.prefix, changed, provenRoots))).toEqual(expected);
   });
 
-  test("any combination of changes gives the same result as full validation", () => {
+  test("any combination of changes gives the same result as full validation", async () => {
     const chosen = fc.subarray(
       CHANGES.map(([, change]) => change),
       { minLength: 2 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(chosen, (changes) => {
         let changed = context;
         for (const change of changes) changed = { ...changed, ...change(changed) };

@@ -1,7 +1,7 @@
 import { bytesToHex, concat, u64le } from "@mobilecoin-ts/crypto";
 import { ORDER, Scalar } from "@mobilecoin-ts/curve";
 import { WireError } from "@mobilecoin-ts/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type BlockVersion, blockVersion } from "../tx-out/block-version.ts";
 import { txOutCodec } from "../tx-out/tx-out.ts";
@@ -180,7 +180,7 @@ describe("if two rules are broken, the earlier one is reported:", () => {
 });
 
 describe("tampering", () => {
-  test("with any byte of a transaction has no effect, fails to decode or is rejected", () => {
+  test("with any byte of a transaction has no effect, fails to decode or is rejected", async () => {
     const place = fc.record({
       version: fc.constantFrom(...V),
       // The signature is at the end. Most of the other bytes are rings and proofs, which are checked first.
@@ -188,7 +188,7 @@ describe("tampering", () => {
       mask: fc.integer({ min: 1, max: 255 }),
     });
     let rejectedCount = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(place, ({ version, fromEnd, mask }) => {
         const { tx, context } = at(version);
         const bytes = txCodec.encode(tx);
@@ -280,7 +280,7 @@ describe("received bytes", () => {
   });
 });
 
-test("a batch of valid and invalid transactions matches individual validation, in any order and with repeats", () => {
+test("a batch of valid and invalid transactions matches individual validation, in any order and with repeats", async () => {
   const { payment, tx, context } = at(3);
   const withSignature = (changes: Partial<Tx["signature"]>): Tx => ({
     ...tx,
@@ -301,7 +301,7 @@ test("a batch of valid and invalid transactions matches individual validation, i
   expect(alone.filter((chain) => chain.length === 0)).toHaveLength(V.length);
   expect(new Set(alone.map((chain) => chain.join())).size).toBe(9);
   const batch = fc.array(fc.nat({ max: candidates.length - 1 }), { minLength: 2, maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(batch, (indices) => {
       expect(verdicts(indices.map((index) => candidates[index]!))).toEqual(
         indices.map((index) => alone[index]!),

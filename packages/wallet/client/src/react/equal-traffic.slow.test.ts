@@ -86,7 +86,7 @@ async function recordRequests(isPaid: boolean) {
   const spies = REQUESTS.map((name) => ({ name, spy: vi.spyOn(ledger, name) }));
   const count = () => spies.map(({ name, spy }) => `${name} ${spy.mock.calls.length}`).join();
   const settle = async () => {
-    for (let before = ""; before !== count(); ) {
+    for (let before = ""; before !== count();) {
       before = count();
       for (let i = 0; i < QUIET_ROUND_TRIPS; i++) await wallet.payment("none");
     }

@@ -1059,6 +1059,8 @@ export interface Routes {
       to?: string;
       /**
        * `json` (the default) has amounts in smallest units, and `csv` has exact decimals.
+       *
+       * @default "json"
        */
       format?: "json" | "csv";
       /**
@@ -1109,6 +1111,8 @@ export interface Routes {
       cancelled_at?: string | number | bigint | null;
       /**
        * The text that the payer sees, of at most 200 characters. Default: empty.
+       *
+       * @default ""
        */
       reference?: string;
       /**
@@ -1433,10 +1437,14 @@ export interface Routes {
       topic: "deposits" | "withdrawals" | "invoices" | "approvals" | "accounts";
       /**
        * Whether the receiver may be in a private network or on the service's machine. Default: false.
+       *
+       * @default false
        */
       allow_private?: boolean;
       /**
        * The maximum number of redirects (307, 308) to follow, up to 10. Default: 0.
+       *
+       * @default 0
        */
       redirects?: number;
       /**
@@ -1500,6 +1508,8 @@ export interface Routes {
       id: string;
       /**
        * The time for which old secrets also sign messages. The default is one day, the maximum is 30 days, and 0 retires them immediately.
+       *
+       * @default 86400
        */
       overlap_seconds?: number;
     };

@@ -18,7 +18,7 @@ export async function* pageByCursor<T>(
   read: ReadPage<T>,
   options: RequestOptions | undefined,
 ): AsyncGenerator<T, string | undefined> {
-  for (let after = start.after || undefined; ; ) {
+  for (let after = start.after || undefined; ;) {
     const [entries, cursor] = await read({ limit: PAGE_SIZE, ...(after !== undefined && { after }) });
     yield* yieldUntilAborted(entries, options);
     if (cursor === null || cursor === after) return after;

@@ -4,7 +4,7 @@ import {
   GIFT_CODE_SUBADDRESS,
   shortAddressHash,
 } from "@mobilecoin-ts/account";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type AccountEvent, accountEvents, boast, effectOf } from "../testing/account-events.ts";
 import { MemoReader } from "./memo-reader.ts";
@@ -67,9 +67,9 @@ function sum(entries: ReturnType<typeof readEntries>, tokenId: bigint, blockInde
 const event = accountEvents([0n, 7n, 400n]);
 
 describe("MemoReader", () => {
-  test("adds up to the balance at every block, for any sequence of events", () => {
+  test("adds up to the balance at every block, for any sequence of events", async () => {
     const blocks = fc.array(fc.array(event, { maxLength: 4 }), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(blocks, (blocks) => {
         const state = new WalletState(account, [400n]);
         const balances = blocks.map((events) => {

@@ -136,7 +136,7 @@ export class Service<Client> {
     /** The errors of the servers that this read has given up on, newest first. */
     const errors: unknown[] = [];
     let stalls = 0;
-    for (let failures = 0; ; ) {
+    for (let failures = 0; ;) {
       const endpoint = this.#choose(excludedEndpoints);
       const { client, health } = endpoint;
       if (health.busyMs > MAX_WAIT_MS) throw serviceError(tooManyRequests(health.busyMs), endpoint);

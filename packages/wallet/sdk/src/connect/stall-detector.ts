@@ -76,7 +76,7 @@ export class StallDetector {
         const history = this.#kinds.get(kind) ?? { silenceMs: 0, stalls: 0 };
         this.#kinds.set(kind, history);
         const totalMs = timeoutMs ?? TIMEOUT_MS;
-        for (let lostMs = 0; ; ) {
+        for (let lostMs = 0; ;) {
           const silenceMs = Math.max(
             MIN_SILENCES_MS[history.stalls] ?? Number.POSITIVE_INFINITY,
             TOLERANCE * (Math.max(this.#latestMs, history.silenceMs) + TICK_MS),

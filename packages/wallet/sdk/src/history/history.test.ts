@@ -34,7 +34,7 @@ test.each([1, 2, 5, 12])(
     expect(older).toEqual(all);
 
     const newer = all.slice(-1);
-    for (let after = newer[0]?.id; after !== undefined; ) {
+    for (let after = newer[0]?.id; after !== undefined;) {
       const { entries, cursor } = await wallet.history({ after, limit });
       newer.unshift(...entries);
       after = cursor;

@@ -124,7 +124,7 @@ async function hasPayment(
   matches: (record: PaymentSummary) => boolean,
   signal: AbortSignal | undefined,
 ): Promise<boolean> {
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     signal?.throwIfAborted();
     const { records, next } = await journal.list(position, PAGE_SIZE);
     if (records.length === 0) return false;

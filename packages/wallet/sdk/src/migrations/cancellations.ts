@@ -35,7 +35,7 @@ export async function findMissingKeys(
   storeKey: (id: string) => Promise<unknown>,
 ): Promise<void> {
   if (!keys.delete("")) return;
-  for (let position = 0; ; ) {
+  for (let position = 0; ;) {
     const page = await journal.list(position, PAGE_SIZE);
     if (page.records.length === 0) return;
     for (const { id } of page.records.filter(({ discards }) => discards > 0)) {

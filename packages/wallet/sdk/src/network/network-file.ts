@@ -82,7 +82,7 @@ function uri(kind: ServiceKind): Shape<string> {
 /** The schema for base64-encoded DER data. */
 const der: Shape<Uint8Array> = mapped(
   text,
-  (value) => {
+  (value): Uint8Array => {
     if (value.length > MAX_DER_LENGTH) throw refuseValue(`has more than ${MAX_DER_LENGTH} characters`);
     try {
       return base64.decode(value);

@@ -56,7 +56,7 @@ export async function mergeAndPay(core: PaymentContext, intent: Intent, call: Me
   let previous: MergeRound | undefined;
   const uncounted = [...(call.earlierIds ?? [])];
   try {
-    for (let remaining = call.merges; ; ) {
+    for (let remaining = call.merges; ;) {
       for (const id of uncounted.splice(0)) {
         if (await mayHaveLanded(core, id, call.waiting)) remaining = Math.max(0, remaining - 1);
       }

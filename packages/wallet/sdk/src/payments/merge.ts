@@ -69,7 +69,7 @@ export async function* mergeSteps(
   };
   const defragId = readU64le(core.random(8));
 
-  for (let previous: MergeRound | undefined; ; ) {
+  for (let previous: MergeRound | undefined; ;) {
     const position = await core.pipeline.journal.count();
     const round = await findNextRound(core, { ...need, previous }, waiting);
     if (round === undefined) return;

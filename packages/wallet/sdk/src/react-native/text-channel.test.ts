@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { TextChannel } from "./text-channel.ts";
 
@@ -18,10 +18,10 @@ function transfer(...messages: unknown[]): { received: unknown[]; turns: string[
   return { received, turns };
 }
 
-test("values arrive unchanged", () => {
+test("values arrive unchanged", async () => {
   const leaves = [fc.string({ unit: "binary" }), fc.bigInt(), fc.date(), fc.uint8Array(), fc.integer()];
   const special = fc.constantFrom(undefined, null, true, Number.NaN, Number.POSITIVE_INFINITY, 0.1, "\ud800");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.anything({ maxDepth: 2, maxKeys: 4, values: [...leaves, special] }), (value) => {
       expect(transfer(value).received).toEqual([value]);
     }),

@@ -30,7 +30,7 @@ export class PiecedList<T> {
       ({ items }) => items.length === PIECE_SIZE && items.every((item) => loose.has(item)),
     );
     for (const { items } of pieces) for (const item of items) loose.delete(item);
-    for (const rest = [...loose]; rest.length > 0; ) {
+    for (const rest = [...loose]; rest.length > 0;) {
       const items = rest.splice(0, PIECE_SIZE);
       pieces.push({ items, encode: () => this.#encode(items) });
     }

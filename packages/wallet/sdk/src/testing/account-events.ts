@@ -23,7 +23,7 @@ import {
   reservedSubaddresses,
   type TxOut,
 } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 
 /** An event in an account's history, for property tests. */

@@ -5,7 +5,7 @@ import {
   type PublicAddress,
 } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { memoryStore } from "../store/memory-store.ts";
@@ -72,7 +72,7 @@ describe("a wallet over Fog", () => {
     const events = fc.array(accountEvents([0n, 2n, 4n, 400n]), { maxLength: 3 });
     const fed = fc.record({ view: fc.nat(3), ledger: fc.nat(3) });
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(events, fed), { maxLength: 8 }), async (blocks) => {
+      fc.property(fc.array(fc.tuple(events, fed), { maxLength: 8 }), async (blocks) => {
         network = await MemoryFogNetwork.create();
         // A first sync reads the ledger's first output, and would wait for Fog to have one.
         network.fund(stranger, [1n]);

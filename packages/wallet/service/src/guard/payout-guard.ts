@@ -215,7 +215,7 @@ export class PayoutGuard {
       merges === 0
         ? undefined
         : { accountId, idempotencyKey: keyOfMerges(idempotencyKey), payees: [], fee: multiplyFee(merges) };
-    for (let checked: ApiKey | undefined; ; ) {
+    for (let checked: ApiKey | undefined; ;) {
       const key = await this.#logRejection(call.payer.id, payout, call.payer.currentKey);
       if (key === checked) return;
       if (dependsOnHistory(key)) await offlineSpending.count();

@@ -6,7 +6,7 @@ import { createHash, hash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";
 import { posix } from "node:path";
 import { decodeText } from "@mobilecoin-ts/documents";
-import { Header, Parser, Pax, type ReadEntry } from "tar";
+import { type EntryData, Header, Parser, Pax } from "tar";
 import { CliError } from "../../../core/cli-error.ts";
 import { parseConfig, type SiteConfig } from "../site/site-config.ts";
 
@@ -41,7 +41,7 @@ export interface Entry {
 export type Entries = ReadonlyMap<string, Entry>;
 
 interface ParsedEntry {
-  readonly header: ReadEntry;
+  readonly header: EntryData;
   readonly bytes: Buffer;
 }
 
@@ -204,34 +204,33 @@ export function readConfig(entries: Entries, file: string): SiteConfig {
 }
 
 function parseTar(archive: Buffer, reject: (reason: string) => never): ParsedEntry[] {
-  // The parser would decompress other formats, whose size is not limited.
-  if (!isTar(archive)) reject("it is not an uncompressed tar archive");
-  const parsed: { header: ReadEntry; chunks: Buffer[] }[] = [];
-  let problem: string | undefined;
-  let isComplete = false;
-  const parser = new Parser({ strict: true, brotli: false, zstd: false });
-  parser.on("entry", (header: ReadEntry) => {
-    const chunks: Buffer[] = [];
-    if (parsed.push({ header, chunks }) > MAX_ENTRIES) reject(`it has more than ${MAX_ENTRIES} entries`);
-    header.on("data", (chunk) => chunks.push(chunk));
-  });
-  parser.on("ignoredEntry", () => (problem ??= "it has an entry of an unsupported type"));
-  parser.on("error", () => (problem ??= "it is truncated or corrupt"));
-  parser.on("eof", () => (isComplete = true));
-  // The parser takes any two blocks of zeros for the end and ignores the rest, so this loop finds that position.
-  let offset = 0;
-  for (; offset < archive.length && !isComplete; offset += BLOCK_BYTES)
-    parser.write(archive.subarray(offset, offset + BLOCK_BYTES));
+  if (archive.toString("latin1", MAGIC_OFFSET, MAGIC_OFFSET + 5) !== "ustar")
+    reject("it is not an uncompressed tar archive");
+
+  const parser = new Parser({ strict: true });
+  parser.push(archive);
   parser.end();
-  if (archive.subarray(offset).some((byte) => byte !== 0)) problem ??= "it is truncated or corrupt";
+  const next = () => {
+    try {
+      return parser.next();
+    } catch {
+      return reject("it is truncated or corrupt");
+    }
+  };
 
-  if (problem !== undefined || !isComplete) reject(problem ?? "it is truncated or corrupt");
-  return parsed.map(({ header, chunks }) => ({ header, bytes: Buffer.concat(chunks) }));
-}
+  const parsed: ParsedEntry[] = [];
+  for (let event = next(); event !== undefined; event = next()) {
+    if (event.type !== "entry") continue;
+    const header = event.entry;
+    if (header.ignore) reject("it has an entry of an unsupported type");
+    const bytes = archive.subarray(parser.offset, parser.offset + header.size);
+    if (parsed.push({ header, bytes }) > MAX_ENTRIES) reject(`it has more than ${MAX_ENTRIES} entries`);
+  }
 
-function isTar(bytes: Buffer): boolean {
-  const isGzip = bytes[0] === 0x1f;
-  return !isGzip && bytes.toString("latin1", MAGIC_OFFSET, MAGIC_OFFSET + 5) === "ustar";
+  // The parser takes any block of zeros for the end, and ignores the rest.
+  const rest = archive.subarray(parser.position);
+  if (rest.length < 2 * BLOCK_BYTES || rest.some((byte) => byte !== 0)) reject("it is truncated or corrupt");
+  return parsed;
 }
 
 /** Returns a path without `.` segments, or undefined if it could leave its directory or has control characters. */

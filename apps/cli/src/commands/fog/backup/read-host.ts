@@ -116,7 +116,7 @@ function readOnce(files: SiteFiles, accounts: Accounts): HostSnapshot {
     }
     // A restore creates missing directories with the same modes and owners.
     const top = isWithin(directory, path) ? directory : resolve(path, "/");
-    for (let parent = path; parent !== top; ) {
+    for (let parent = path; parent !== top;) {
       parent = dirname(parent);
       const name = nameEntry(directory, parent);
       if (!entries.has(name)) entries.set(name, describe(statSync(parent)));

@@ -5,7 +5,7 @@ import type { Ballot, Message, QuorumSet, QuorumSetMember, Topic } from "@mobile
 import { valueSet } from "@mobilecoin-ts/scp";
 import type { MintConfigTx, MintTx } from "@mobilecoin-ts/transaction";
 import type { NodeId } from "@mobilecoin-ts/wire";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ConsensusMessage } from "../consensus-message.ts";
 import { type ConsensusValue, compareConsensusValues } from "../consensus-value.ts";
 

@@ -18,7 +18,7 @@ export function findLargestQuorum(
   isAssumed: (key: string) => boolean = () => false,
 ): ReadonlySet<string> {
   const quorum = new Set(candidates.keys());
-  for (let size = Number.POSITIVE_INFINITY; quorum.size < size; ) {
+  for (let size = Number.POSITIVE_INFINITY; quorum.size < size;) {
     size = quorum.size;
     for (const [key, { quorumSet, cutOff }] of candidates) {
       const isAvailable = (member: string) =>

@@ -159,7 +159,7 @@ export class ReplayBuffer {
         })
         .finally(() => ended.abort("the fetch has ended"));
       const over = AbortSignal.any([ended.signal, signal]);
-      for (let received = -1; received < slot.txs.size && !over.aborted; ) {
+      for (let received = -1; received < slot.txs.size && !over.aborted;) {
         received = slot.txs.size;
         await pause(clock, HEDGE_MS, over);
       }

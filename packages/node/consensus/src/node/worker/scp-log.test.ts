@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { consensusMessage } from "../../messages/testing/arbitrary-message.ts";
 import type { NodeLog } from "../node-log.ts";
@@ -18,8 +18,8 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
-test("reads back events slot by slot, skipping a truncated line", () => {
-  const [message] = fc.sample(consensusMessage, { numRuns: 1, seed: 7 });
+test("reads back events slot by slot, skipping a truncated line", async () => {
+  const [message] = await fc.sample(consensusMessage, { numRuns: 1, seed: 7 });
   const events: ScpEvent[] = [
     { kind: "proposed", values: ["txHash:ab"] },
     { kind: "received", message: message! },

@@ -1,5 +1,5 @@
 import { Scalar } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { TxOut } from "../../tx-out/tx-out.ts";
 import type { InputRules, RevealedTxOut } from "../input-rules.ts";
 import type { TxOutMembershipProof } from "../membership-proof.ts";

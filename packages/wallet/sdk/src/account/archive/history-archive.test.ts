@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { KeyIndex } from "../../store/key-index.ts";
 import { memoryStore } from "../../store/memory-store.ts";
@@ -110,7 +110,7 @@ test("a page of blocks equals the same page of the ungrouped outputs", async () 
     limit: fc.nat(6),
     oldestFirst: fc.boolean(),
   });
-  const property = fc.asyncProperty(lifetimes, fc.array(query, { minLength: 8 }), async (lives, queries) => {
+  const property = fc.property(lifetimes, fc.array(query, { minLength: 8 }), async (lives, queries) => {
     const outputs = lives.map(([blockIndex, age], i) => ({
       ...spent[i]!,
       blockIndex,

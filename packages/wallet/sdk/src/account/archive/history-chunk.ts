@@ -110,7 +110,7 @@ export function computeFingerprint(key: HistoryKey): number {
 /** Returns false if the chunk certainly has no entry with this key. */
 export function mayContain({ fingerprints }: HistoryChunk, key: HistoryKey): boolean {
   const wanted = computeFingerprint(key);
-  for (let low = 0, high = fingerprints.length >> 2; low < high; ) {
+  for (let low = 0, high = fingerprints.length >> 2; low < high;) {
     const middle = (low + high) >> 1;
     const found = readInt32(fingerprints, 4 * middle);
     if (found === wanted) return true;

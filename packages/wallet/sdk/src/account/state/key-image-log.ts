@@ -115,7 +115,7 @@ export class KeyImageLog {
   ): Promise<Spends | undefined> {
     const search = createSearch(keyImages);
     const spends = new Map(search(this.#blocks));
-    for (let link = this.#link; from < link.start; ) {
+    for (let link = this.#link; from < link.start;) {
       signal?.throwIfAborted();
       if (link.chunkCount === 0) return undefined;
       const bytes = await records?.get(CHUNK, String(link.chunkCount - 1));

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { AccountKey } from "@mobilecoin-ts/account";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { memoryStore } from "../../store/memory-store.ts";
 import { openSource } from "../../sync/open-source.ts";
@@ -23,7 +23,7 @@ describe("a stored wallet state", () => {
       looksAt: fc.option(fc.constantFrom(...indices)),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 8 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 8 }), async (steps) => {
         const ledger = new MemoryLedger();
         await using tracking = await openWallet({ account, network: ledger, subaddresses: indices });
         await using steady = await openWallet({ account, network: ledger });

@@ -1,6 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { syncTxos } from "@mobilecoin-ts/transaction/offline";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { keyImageQueriesFor } from "../outputs/unverified-outputs.ts";
@@ -31,7 +31,7 @@ describe("a view-only state", () => {
       verifies: fc.nat({ max: 2 }),
     });
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 8 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 8 }), async (steps) => {
         const ledger = new MemoryLedger();
         const owner = new WalletState(account);
         const all = new WalletState(account, indices);

@@ -1,5 +1,5 @@
 import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { MemoryLedger } from "../../testing/memory-ledger.ts";
 import { WalletState } from "./wallet-state.ts";
@@ -128,7 +128,7 @@ describe("an account's output set", () => {
     const index = fc.constantFrom(...indices);
     const blocks = fc.array(fc.record({ index, spends: fc.boolean() }), { maxLength: 8 });
     await fc.assert(
-      fc.asyncProperty(blocks, async (blocks) => {
+      fc.property(blocks, async (blocks) => {
         const ledger = new MemoryLedger();
         const tracking = new WalletState(account, indices);
         for (const { index, spends } of blocks) {

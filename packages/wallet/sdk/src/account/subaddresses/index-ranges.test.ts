@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { IndexRanges } from "./index-ranges.ts";
 
@@ -6,8 +6,8 @@ const range = fc
   .tuple(fc.bigInt({ min: 0n, max: 40n }), fc.bigInt({ min: 0n, max: 8n }))
   .map(([from, length]) => ({ from, to: from + length }));
 
-test("reports the newly added integers, like a set", () => {
-  fc.assert(
+test("reports the newly added integers, like a set", async () => {
+  await fc.assert(
     fc.property(fc.array(range, { maxLength: 12 }), (ranges) => {
       const ours = new IndexRanges();
       const known = new Set<bigint>();

@@ -155,7 +155,7 @@ export class SubaddressBook {
 
   /** Derives the keys that `find` needs for this spend public key, and yields to the event loop between batches. */
   async prepare(spendPublicKey: Uint8Array, signal: AbortSignal | undefined): Promise<void> {
-    for (let derived = 0; this.#hasUnderived && this.#table.find(spendPublicKey) === undefined; ) {
+    for (let derived = 0; this.#hasUnderived && this.#table.find(spendPublicKey) === undefined;) {
       derived += this.#deriveSome().keys.length;
       if (derived < BATCH_SIZE) continue;
       derived = 0;

@@ -28,7 +28,7 @@ export async function* findSubaddresses(
   if (typeof count !== "bigint" || count < 0n)
     throw new RangeError(`expected a count of 0n or more, got ${count}`);
   const missing = new Set(spendPublicKeys.map((key) => bytesToHex(key)));
-  for (let index = 0n; index < count && missing.size > 0; ) {
+  for (let index = 0n; index < count && missing.size > 0;) {
     await sleep(0, signal);
     for (const key of deriveFirstBatch(account, { from: index, to: count })) {
       if (missing.delete(bytesToHex(key))) yield index;

@@ -73,7 +73,7 @@ export async function readBody(
     return whole;
   }
   const parts: Uint8Array[] = [];
-  for (let length = 0; ; ) {
+  for (let length = 0; ;) {
     onProgress?.();
     const { done, value } = await reader.read();
     if (done) return concat(...parts);

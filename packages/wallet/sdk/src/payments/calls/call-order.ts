@@ -105,7 +105,7 @@ async function isReplaced(
   }
 
   const ordered = new Set([intent.id, ...entries.map(({ id }) => id)]);
-  for (let position = entries[index]?.position ?? 0; ; ) {
+  for (let position = entries[index]?.position ?? 0; ;) {
     const page = await context.pipeline.journal.list(position, PAGE_SIZE);
     if (page.records.length === 0) return false;
     for (const { id, terms } of page.records) {

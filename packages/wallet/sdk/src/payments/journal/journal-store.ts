@@ -107,7 +107,7 @@ export class JournalStore {
 
   /** Reads a record together with the transactions of its current attempts. */
   async #load(id: string): Promise<Loaded> {
-    for (let incomplete: Uint8Array = NOTHING; ; ) {
+    for (let incomplete: Uint8Array = NOTHING; ;) {
       const bytes = await this.#records.get(PAYMENT, id);
       if (bytes === undefined) return { bytes: NOTHING };
       const { summary, embedded } = decodeRecord(this.#account, bytes);

@@ -177,7 +177,7 @@ export class Journal {
   async list(start: number, limit: number): Promise<{ records: readonly PaymentSummary[]; next: number }> {
     await this.#store.index.listOpen();
     const records: PaymentSummary[] = [];
-    for (let next = start; ; ) {
+    for (let next = start; ;) {
       const ids = records.length < limit ? await this.#store.index.ids(next, limit - records.length) : [];
       if (ids.length === 0) return { records, next };
       next += ids.length;

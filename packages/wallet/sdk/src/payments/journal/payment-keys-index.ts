@@ -58,7 +58,7 @@ export class PaymentKeysIndex {
       const { values, position } = await this.#index.find(keys);
       const ids = values.flat();
       const wanted = new Set(keys.map((key) => bytesToHex(key)));
-      for (let start = position; ; ) {
+      for (let start = position; ;) {
         const listed = await this.#readListed(start, Number.POSITIVE_INFINITY);
         if (listed.length === 0) return ids;
         const entries = this.#listEntries(listed);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { SdkError } from "../../error.ts";
 import { createAttempt } from "../../testing/attempts.ts";
@@ -31,8 +31,8 @@ const step = fc.record({
   failed: fc.nat(0xffff),
 });
 
-test("whatever two processes do, a payment is void only if no transaction that left the wallet can land", () => {
-  fc.assert(
+test("whatever two processes do, a payment is void only if no transaction that left the wallet can land", async () => {
+  await fc.assert(
     fc.property(fc.array(step, { minLength: 16, maxLength: 16 }), (steps) => {
       let record: PaymentRecord = newRecord({ id: "key", terms }, 0n);
       /** The attempts that a node or the caller has, and that the ledger has not ruled out. */

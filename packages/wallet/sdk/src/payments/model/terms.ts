@@ -24,14 +24,7 @@ export const PURPOSES = [
  * `OpenWallet.adopt`.
  */
 export type PaymentPurpose =
-  | "pay"
-  | "merge"
-  | "fundGift"
-  | "claimGift"
-  | "cancelGift"
-  | "swap"
-  | "cancelSwap"
-  | "adopted";
+  "pay" | "merge" | "fundGift" | "claimGift" | "cancelGift" | "swap" | "cancelSwap" | "adopted";
 
 /** The terms of a payment, which stay the same if its transaction is rebuilt. */
 export interface PaymentTerms {

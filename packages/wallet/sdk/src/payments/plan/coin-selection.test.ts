@@ -1,5 +1,5 @@
 import type { Amount } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../../error.ts";
@@ -47,14 +47,14 @@ describe("choosing inputs", () => {
     expect(valuesOf(choose([1n, 2n, 3n], 13n, 10_000n, fixed))).toEqual([7n, 8n, 1n, 2n]);
   });
 
-  test("suggests merges only if they help, and reports their exact cost", () => {
+  test("suggests merges only if they help, and reports their exact cost", async () => {
     const values = fc.array(fc.bigInt({ min: 0n, max: 30n }), { minLength: 17, maxLength: 70 });
-    fc.assert(
+    await fc.assert(
       fc.property(values, fc.bigInt({ min: 0n, max: 100n }), (values, short) => {
         let held = values;
         const total = values.reduce((sum, value) => sum + value, 0n);
         const amount = total > short + FEE ? total - short - FEE : 1n;
-        for (let left: unknown; ; ) {
+        for (let left: unknown; ;) {
           let error: unknown;
           try {
             choose(held, amount);

@@ -1,11 +1,11 @@
 import { u64le } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { chooseMixins, randomBelow } from "./mixins.ts";
 
-test("selects ten distinct mixins per input from the whole ledger, excluding real inputs and other rings", () => {
-  fc.assert(
+test("selects ten distinct mixins per input from the whole ledger, excluding real inputs and other rings", async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(fc.bigInt(0n, 60n), { minLength: 1, maxLength: 4 }), (real) => {
       const others = [61n, 62n, 63n];
       const rings = chooseMixins(real, 64n, systemRandom, others);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   type Conditions,
@@ -41,8 +41,8 @@ describe("merging", () => {
     txOutCount: fc.bigInt({ min: 5n, max: 200n }),
   });
 
-  test("the maximum is payable by following the plan, and one unit more is not", () => {
-    fc.assert(
+  test("the maximum is payable by following the plan, and one unit more is not", async () => {
+    await fc.assert(
       fc.property(values, conditions, (values, conditions) => {
         const { amount, merges } = planSweep(values, conditions);
         if (amount > 0n) expect(follow(values, amount, conditions)?.merges).toBe(merges);
@@ -55,8 +55,8 @@ describe("merging", () => {
     );
   });
 
-  test("a sweep pays the most that leaves its reserve", () => {
-    fc.assert(
+  test("a sweep pays the most that leaves its reserve", async () => {
+    await fc.assert(
       fc.property(values, conditions, fc.bigInt({ min: 1n, max: 3000n }), (values, conditions, reserve) => {
         const { amount, merges } = planSweep(values, conditions, reserve);
         if (amount > 0n) {
@@ -70,7 +70,7 @@ describe("merging", () => {
     );
   });
 
-  test("each merge of a round shortens the plan, whichever others land", () => {
+  test("each merge of a round shortens the plan, whichever others land", async () => {
     const goal = fc.record({
       share: fc.bigInt({ min: 1n, max: 100n }),
       maxInputs: fc.integer({ min: 1, max: 20 }),
@@ -80,7 +80,7 @@ describe("merging", () => {
       fc.record({ fee: fc.bigInt({ min: 1n, max: 400n }), txOutCount: fc.constant(999n) }),
     );
     const many = fc.array(value, { maxLength: 200, size: "max" });
-    fc.assert(
+    await fc.assert(
       fc.property(many, sizes, goal, fc.nat(0xffff), (values, conditions, { share, maxInputs }, landing) => {
         const { fee, txOutCount } = conditions;
         const largest = descending(values.filter((value) => value > 0n));
@@ -178,14 +178,14 @@ describe("splitting", () => {
     expect(plan(members, [50_000n])).toMatchObject([{ payees: 8, amount: 277n }]);
   });
 
-  test("reaches a fixed point, and never makes a merge necessary", () => {
+  test("reaches a fixed point, and never makes a merge necessary", async () => {
     const values = fc.array(fc.bigInt({ min: 100n, max: 20_000n }), { minLength: 1, maxLength: 30 });
     const share = fc.bigInt({ min: 0n, max: 100n });
-    fc.assert(
+    await fc.assert(
       fc.property(values, share, fc.integer({ min: 2, max: 64 }), (values, share, outputs) => {
         const payable = (computeMaxPayment(values, conditions) * share) / 100n;
         let members: readonly PoolOutput[] = values.map((value) => output(value));
-        for (let splits = plan(members, [payable], outputs); splits.length > 0; ) {
+        for (let splits = plan(members, [payable], outputs); splits.length > 0;) {
           const before = members.length;
           for (const { input, payees, amount } of splits) {
             const pieces = [

@@ -37,7 +37,7 @@ export async function* fogBlocks(
   };
   const ahead: ReturnType<typeof request>[] = [];
   try {
-    for (let next = from, requested = from; next < to; ) {
+    for (let next = from, requested = from; next < to;) {
       signal?.throwIfAborted();
       while (ahead.length < REQUESTS_AHEAD && requested < to) {
         ahead.push(request(requested, to));

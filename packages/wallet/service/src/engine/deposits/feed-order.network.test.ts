@@ -116,7 +116,7 @@ test("a reader that switches between shuffled feeds gets each deposit once, or a
   for (let run = 0; run < 25; run++) {
     const received: number[] = [];
     let cursor: string | undefined;
-    for (let feed = shuffled(); received.length < all.length; ) {
+    for (let feed = shuffled(); received.length < all.length;) {
       const other = shuffled();
       try {
         other.read(cursor, 1);

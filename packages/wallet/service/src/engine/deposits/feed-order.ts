@@ -61,7 +61,7 @@ export class FeedOrder {
     const { detour } = start;
     let position: ReceivedSet = start;
     const entries: StoredDeposit[] = [];
-    for (let isAtEnd = false; !isAtEnd && entries.length < limit; ) {
+    for (let isAtEnd = false; !isAtEnd && entries.length < limit;) {
       const { count } = position;
       const length = Math.min(limit - entries.length, BATCH_SIZE);
       const seq = Array.from({ length }, (_, i) => detour?.order[count + i] ?? count + i);

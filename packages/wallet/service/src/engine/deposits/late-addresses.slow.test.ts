@@ -7,7 +7,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { blockVersion, createTxOut, fakeFogHint, keyImagesOf } from "@mobilecoin-ts/transaction";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { sumValues } from "../../model/amounts.ts";
 import type { Deposit, WalletEngine } from "../../model/engine.ts";
@@ -149,7 +149,7 @@ function settle(engine: WalletEngine, ledger: MemoryLedger, network: VerifiedVie
 }
 
 test.for(SEEDS)("late addresses yield the same deposits as known ones (seed %i)", async (seed) => {
-  const plan = fc.sample(fc.noBias(history), { seed, numRuns: 1 })[0]!;
+  const plan = (await fc.sample(fc.noBias(history), { seed, numRuns: 1 }))[0]!;
   await using original = await openOriginal();
   const { ledger } = original;
   for (const next of [...plan.funding, ...plan.beforeImport]) await original.run(next);

@@ -57,7 +57,7 @@ export class TableWriter<Update> {
       const checkpoints = Array.from(new Set(this.#queued.map(({ target }) => target)), (one) =>
         one.checkpoint(),
       );
-      for (let left = this.#queued.length; left > 0; ) {
+      for (let left = this.#queued.length; left > 0;) {
         left -= await this.#commitBatch(left);
         if (left > 0) await setImmediate();
       }
@@ -69,7 +69,7 @@ export class TableWriter<Update> {
   /** Commits at most `limit` updates, and returns their number. */
   async #commitBatch(limit: number): Promise<number> {
     let count = 0;
-    for (let cost = 0; count < limit && cost < MAX_TRANSACTION_COST; )
+    for (let cost = 0; count < limit && cost < MAX_TRANSACTION_COST;)
       cost += this.#queued[count++]?.cost ?? 0;
     const byTarget = Map.groupBy(this.#queued.slice(0, count), ({ target }) => target);
     const callbacks = await this.#connection.transact(function* () {

@@ -286,7 +286,7 @@ export class StoredInvoices implements InvoiceBook {
     const { pending } = this.#updateSearches(account);
     const omitFunded = (indices: readonly bigint[]) => this.#omitFunded(opened, indices);
     const ended = omitFunded(invoices.listEnded(syncedAt).filter((index) => !pending.has(index)));
-    for (let skipped = 0; ended.length > 0 && tracked.room <= 0 && !opened.isClosed; ) {
+    for (let skipped = 0; ended.length > 0 && tracked.room <= 0 && !opened.isClosed;) {
       // The batches grow, so that few queries are needed to pass many invoices that must stay.
       const batch = ended.splice(0, Math.min(Math.max(1 - tracked.room, skipped), BATCH_SIZE));
       const rows = await read(this.#context.connection, this.#index.findByIndices(owner, batch));

@@ -87,7 +87,7 @@ function listAccount<Item>(
 /** Returns a source's next outputs, or an empty list at its end. */
 function* readBatch({ listing, window }: Source, size: number): Read<readonly AccountTxo[]> {
   window.limit = size;
-  for (let next = listing.next(); next.done !== true; ) {
+  for (let next = listing.next(); next.done !== true;) {
     if ("page" in next.value) return next.value.page;
     next = listing.next(yield next.value);
   }

@@ -1,10 +1,10 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { SortedValues } from "./sorted-values.ts";
 
-test("returns the largest values after any additions and removals", () => {
+test("returns the largest values after any additions and removals", async () => {
   const values = fc.array(fc.bigInt({ min: 0n, max: 50n }), { minLength: 1, maxLength: 1500 });
-  fc.assert(
+  await fc.assert(
     fc.property(values, fc.nat({ max: 20 }), fc.nat({ max: 3 }), (added, count, retained) => {
       const sorted = new SortedValues();
       for (const value of added) sorted.add(value);

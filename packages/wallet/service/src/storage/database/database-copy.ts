@@ -23,7 +23,7 @@ export function nameChanges(position: number): string {
 /** Lists all records and rows. The caller provides a consistent snapshot. @throws WalletServiceError `StoreTooNew` */
 export function* exportDatabase(dialect: Dialect): Listing<StoredRecord> {
   const hasTables = (yield* readVersion(dialect)) > 0;
-  for (let last: string | undefined = ""; last !== undefined; ) {
+  for (let last: string | undefined = ""; last !== undefined;) {
     const query = builder.selectFrom(qualify("records")).selectAll().where("name", ">", last);
     const rows: readonly Row[] = yield query.orderBy("name").limit(RECORDS_PER_READ);
     const page = rows.map((row) => NamedRecord.parse(row));
@@ -48,7 +48,7 @@ function* exportRows(dialect: Dialect): Listing<StoredRecord> {
       .orderBy("account")
       .limit(BATCH_SIZE);
     // The first page has no lower bound, because a row's key and account can both be empty.
-    for (let query = all; ; ) {
+    for (let query = all; ;) {
       const put = (yield query).map(parseRow);
       const last = put.at(-1);
       if (last === undefined) break;

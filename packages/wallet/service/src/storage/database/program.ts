@@ -95,7 +95,7 @@ export async function* stream<T>(reader: Reader, listing: Listing<T>): AsyncGene
 /** Reads a whole list into memory. */
 export function* collect<T>(listing: Listing<T>): Read<T[]> {
   const items: T[] = [];
-  for (let next = listing.next(); next.done !== true; ) {
+  for (let next = listing.next(); next.done !== true;) {
     const step = next.value;
     if ("page" in step) items.push(...step.page);
     next = listing.next("page" in step ? [] : yield step);

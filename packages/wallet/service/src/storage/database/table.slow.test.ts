@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { builder, qualify } from "./builder.ts";
 import { collect, compile, runSync, type Write } from "./program.ts";
@@ -41,9 +41,9 @@ function openTable() {
 
 const ascending = (a: bigint, b: bigint) => Number(a - b);
 
-test("rows stay sorted, and are found by search, in whichever order they arrive", () => {
+test("rows stay sorted, and are found by search, in whichever order they arrive", async () => {
   const batches = fc.array(fc.array(fc.bigInt(0n, 60n), { maxLength: 8 }), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(batches, fc.bigInt(0n, 61n), (inserted, bound) => {
       using rows = openTable();
       for (const batch of inserted) rows.insert(batch.toSorted(ascending));

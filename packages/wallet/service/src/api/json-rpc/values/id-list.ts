@@ -62,7 +62,7 @@ function encode(id: string): Buffer {
 }
 
 function* decode({ bytes, length }: Bucket): Generator<string> {
-  for (let start = 0; start < length; ) {
+  for (let start = 0; start < length;) {
     const header = bytes.readUInt16BE(start);
     const end = start + 2 + (header >> 1);
     yield bytes.toString(header % 2 === 1 ? "hex" : "utf8", start + 2, end);

@@ -53,7 +53,7 @@ export async function* follow(
   after: string | undefined,
   signal: AbortSignal,
 ): AsyncGenerator<FeedItem> {
-  for (let cursor = after; ; ) {
+  for (let cursor = after; ;) {
     signal.throwIfAborted();
     const items = await source.read(cursor, PAGE);
     if (items.length === 0) await source.next(cursor, signal);

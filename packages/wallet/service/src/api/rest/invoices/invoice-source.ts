@@ -104,7 +104,7 @@ export function invoiceSource(invoices: Invoices): FeedSource {
       const event = { id, cursor, cause, invoice: formatInvoice(invoice, invoices.checkoutUrl) };
       items.push({ id, cursor, json: JSON.stringify(event satisfies z.output<typeof invoiceEventJson>) });
     };
-    for (let isAtEnd = false; !isAtEnd && items.length < limit; ) {
+    for (let isAtEnd = false; !isAtEnd && items.length < limit;) {
       const page = await engine.reads.deposits(reader.deposit, PAGE);
       for (const one of page) {
         if (items.length === limit) break;

@@ -1,12 +1,6 @@
 /** A value to serialize as JSON. A `bigint` keeps full precision, and undefined members are omitted. */
 export type Json =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | readonly Json[]
-  | { readonly [name: string]: Json | undefined };
+  null | boolean | number | bigint | string | readonly Json[] | { readonly [name: string]: Json | undefined };
 
 /** The consecutive pieces of a serialized JSON value. */
 export type JsonText = AsyncIterable<string>;
