@@ -42,6 +42,9 @@ test("the lockfile has every optional dependency", () => {
   expect(missing, "choose versions whose binaries the registry has for every platform").toEqual([]);
 });
 
+/** Vite needs this native module only on Windows. */
+const WINDOWS_ONLY = "napi-windows-process-start-time";
+
 test.each([
   ["darwin", "arm64"],
   ["darwin", "x64"],
@@ -50,7 +53,7 @@ test.each([
   ["win32", "x64"],
 ])("every native dependency has a binary for %s on %s", (os, cpu) => {
   const native = optionalDependencies.filter(({ dependencies }) =>
-    dependencies.some(({ locked }) => locked?.cpu),
+    dependencies.some(({ name, locked }) => locked?.cpu && name !== WINDOWS_ONLY),
   );
   expect(native.map(({ path }) => path)).toEqual(
     expect.arrayContaining(["node_modules/lmdb", "scripts/pinned-node"]),
