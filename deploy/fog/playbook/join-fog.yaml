@@ -34,6 +34,13 @@
       delegate_to: localhost
       vars: { ansible_become: false }
 
+# The new host lacks the old one's sealing key, so backup-host would report that key as lost.
+- name: Rename the backup of a lost host that had this address
+  ansible.builtin.command:
+    cmd: mv --backup=numbered {{ fog_host_backup }} {{ fog_host_backup }}.replaced
+    creates: "{{ fog_host_directory }}/fog.toml"
+    removes: "{{ fog_host_backup }}"
+
 - name: Create the host
   ansible.builtin.command:
     cmd: >-
