@@ -50,9 +50,13 @@ export async function bundleModules(
     preserveEntrySignatures: "strict",
     // Only libraries that servers use, such as Zod, initialize themselves in modules whose exports are unused.
     treeshake: { moduleSideEffects: platform === "node" ? "no-external" : false },
-    experimental: hasModuleComments ? {} : { attachDebugInfo: "none" },
+    experimental: {
+      attachDebugInfo: hasModuleComments ? "simple" : "none",
+      // The commands import whole entry points dynamically, whose unused re-exports prevent this optimization.
+      chunkOptimization: { avoidRedundantChunkLoads: platform !== "node" },
+    },
     // Entry points keep their `"use client"` directive, and no other module needs one.
-    checks: { moduleLevelDirective: false, pluginTimings: false },
+    checks: { moduleLevelDirective: false, bundlerTimings: false },
     plugins: [...plugins, createPackagePlugin(root, files, options), dropBareChunkImports()],
   });
   const { output } = await bundle.generate({
