@@ -9,6 +9,8 @@ import type { Sandbox } from "../sandbox/sandbox.ts";
 import type { Site } from "./site.ts";
 
 const MOB = 1_000_000_000_000n;
+/** A transaction has at most 16 inputs, and each of the user's outputs is 1 MOB. */
+const MAX_SPENDABLE = 16n * MOB;
 
 /** A user who keeps only a recovery phrase and the first `wallets.json`, and opens a new wallet for each step. */
 export class FogUser {
@@ -76,10 +78,10 @@ export class FogUser {
     return this.#waitForBalance(this.#account, this.#balance);
   }
 
-  /** Pays another Fog account with rings and proofs from Fog. The amount needs every payment that the user has received. */
+  /** Pays another Fog account with rings and proofs from Fog. The amount needs as many outputs as one payment can spend. */
   async spend(): Promise<void> {
     const account = generateMnemonic();
-    const amount = this.#balance - MOB / 2n;
+    const amount = (this.#balance < MAX_SPENDABLE ? this.#balance : MAX_SPENDABLE) - MOB / 2n;
     await using sender = await openWallet({
       network: this.#network,
       account: this.#account,
