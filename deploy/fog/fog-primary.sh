@@ -97,8 +97,9 @@ write_archive() {
 }
 
 claim_database() {
-  lock
+  # Storage that hangs must not hold the lock.
   mountpoint -q $storage || fail "Nothing is mounted at $storage. Mount the backup storage, and repeat this command."
+  lock
   read_storage
   compare_records
   if may_write; then
@@ -110,8 +111,11 @@ claim_database() {
     # The clock orders the records even if every earlier one is lost.
     generation=$(echo "$newest" | awk -v now="$(date +%s)" '{ printf "%.0f", ($2 >= now ? $2 + 1 : now) }')
     claim="$DOMAIN $generation $ADDRESS $(od -An -N16 -tx1 /dev/urandom | tr -d ' \n')"
+    # If the storage rejects writes, this machine keeps the claim that the other one knows.
+    store $storage/primary.next "$claim"
     store $state/claim "$claim"
-    store $storage/primary "$claim"
+    mv $storage/primary.next $storage/primary
+    sync --file-system $storage/primary
     echo "Recorded that the database runs at $ADDRESS."
   fi
   # On a machine without this program, such as the spare of a drill, PostgreSQL ignores the restored link.

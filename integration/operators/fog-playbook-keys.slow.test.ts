@@ -83,6 +83,18 @@ describe.runIf(hasAnsible && process.platform === "linux")("the playbook's keys"
     });
   });
 
+  test.runIf(statSync("/media", { throwIfNoEntry: false })?.dev === statSync("/").dev)(
+    "are not copied to the mount point of a detached drive",
+    async () => {
+      using site = new Site();
+      symlinkSync("/media", site.locate("c"));
+      expect(await site.runWith([CHECK], ["a", "c"])).toEqual({
+        ok: false,
+        output: expect.stringContaining("no drive is mounted"),
+      });
+    },
+  );
+
   test.for<[string, (site: Site) => unknown, string]>([
     ["a different key", (site) => site.write("b/enclave-key.pem", "other"), "a different enclave-key.pem"],
     ["a link", (site) => symlinkSync("../a/root.key", site.locate("b/root.key")), "not a separate copy"],

@@ -209,6 +209,33 @@ describe.runIf(process.platform === "linux")("fog-primary", () => {
     expect(first.mayWrite()).toBe(true);
   });
 
+  test("storage that rejects the record blocks neither a start nor the next attempt", () => {
+    using site = createSite();
+    const { first } = site;
+    site.recordFirst();
+    site.loseRecord();
+    const obstacle = first.locate(`${RECORD}.next.new`);
+    mkdirSync(obstacle);
+    expect(first.primary("claim").status).not.toBe(0);
+    expect(first.mayStart()).toBe(true);
+    rmSync(obstacle, { recursive: true });
+    site.recordFirst();
+    expect(first.mayWrite()).toBe(true);
+  });
+
+  test("a superseded database can be reinstated after a failed restore", () => {
+    using site = createSite();
+    const { first, second } = site;
+    site.recordFirst();
+    expect(second.primary("claim --other-is-off").status).toBe(0);
+    first.primary("apply");
+    expect(first.mayStart()).toBe(false);
+
+    first.takeOver();
+    expect([first.mayStart(), first.mayWrite()]).toEqual([true, true]);
+    expect([second.mayStart(), second.mayWrite()]).toEqual([false, false]);
+  });
+
   test("the first record is not created while the other machine is silent", () => {
     using site = createSite();
     site.first.connect(undefined);

@@ -57,6 +57,10 @@ def check_directories(names):
     for name in names:
         if not os.path.isdir(name):
             raise Rejection(f"{name} is not a directory on this computer. Attach and mount its drive")
+        # The mount point of a detached drive is an ordinary directory on the system's disk.
+        path = Path(name).resolve()
+        if path.parts[1:2] in [("media",), ("mnt",)] and path.stat().st_dev == Path("/").stat().st_dev:
+            raise Rejection(f"no drive is mounted at {name}. Attach and mount its drive")
 
     first, second = (Path(name).resolve() for name in names)
     for directory, other in [(first, second), (second, first)]:

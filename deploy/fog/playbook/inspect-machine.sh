@@ -32,6 +32,14 @@ read_installed_enclaves() {
   cat "$(dirname "$(readlink -f "$launcher")")/../lib/cli/commands/enclave/enclaves.lock.json"
 }
 
+# Network storage usually fails by hanging. Any other failure shows in the reports below.
+status=0
+timeout -s KILL 30 sh -c 'stat --file-system "$0"; ls "$0/"' "$storage" >/dev/null 2>&1 </dev/null || status=$?
+if [ $status = 137 ]; then
+  echo "$storage did not respond within 30 seconds. Repair or remount the backup storage, and run the playbook again." >&2
+  exit 1
+fi
+
 report is_debian_12 grep -qx VERSION_CODENAME=bookworm /etc/os-release
 report is_root test "$(id -u)" = 0
 report has_address has_address

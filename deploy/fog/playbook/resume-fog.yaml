@@ -11,7 +11,7 @@
   when: fog_is_alone
 
 # Without a terminal or --yes, the command declares no key lost and no block missed.
-- name: Rescan the blocks that the database has lost
+- name: Rescan the blocks that the database has lost, whose progress mobilecoin fog status shows
   ansible.builtin.command: "{{ fog_command }} restore"
   register: fog_rescan
   changed_when: true

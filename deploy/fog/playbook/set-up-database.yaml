@@ -22,7 +22,7 @@
       delegate_to: "{{ item }}"
       loop: "{{ fog_machines }}"
       when: hostvars[item].fog_machine.has_host and not fog_machine.has_database
-    - name: Restore the database
+    - name: Restore the database, which can take minutes and logs to /var/log/postgresql
       ansible.builtin.command: >-
         {{ fog_if_changed }} restore-database 'sh deploy/fog/restore-database.sh --other-is-off' /var/lib/postgresql/15/main/PG_VERSION
       register: fog_step

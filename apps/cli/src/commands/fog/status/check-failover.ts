@@ -67,6 +67,6 @@ export function checkFailover(findings: Findings, host: HostResult, isTrial: boo
     return { ok: null, detail: "the servers that hold an ingress key do not report their state" };
   return {
     ok: false,
-    detail: "no second host is ready to take over; run mobilecoin fog status on each host",
+    detail: "fewer than two hosts are ready; run mobilecoin fog status on each host",
   };
 }

@@ -62,7 +62,7 @@ function formatReloads(reloads: SiteStatus["reloads"], failover: Answer): string
   const times = reloads.map(
     ({ part, days }) => `${part} ${days <= 1 ? "within a day" : `in about ${days} days`}`,
   );
-  return `${times.join(", ")}${failover.ok ? "" : "; without a second host, Fog is unavailable while a map loads"}`;
+  return `${times.join(", ")}${failover.ok ? "" : "; unless another host is ready, Fog is unavailable while a map loads"}`;
 }
 
 function formatRotation(remainingBlocks: number | null): string {
