@@ -42,9 +42,9 @@ export const STEP_TEXTS: Readonly<Record<Step, StepText>> = {
     privacy: ["Only the enclave learns the recipient, and it", "never learns the amount."],
   },
   view: {
-    name: "Fog view",
-    role: "answers Bob’s regular query",
-    privacy: ["The operator sees Bob’s IP address, but", "not which records he receives."],
+    name: "Fog",
+    role: "sends Bob the block, or later his record",
+    privacy: ["The operator sees Bob’s IP address, but", "not which payments are his."],
     service: "Fog view and Fog ledger",
   },
 };

@@ -144,7 +144,8 @@ export class TracedPayment {
   }
 
   #observeBob(observation: Observation): void {
-    if (observation.kind !== "call" || observation.method !== "Query") return;
+    // A small block arrives in the response to a held request, and any other payment in the response to a query.
+    if (observation.kind !== "call" || !["WaitForBlock", "Query"].includes(observation.method)) return;
     this.#update({ queryBytes: Math.max(observation.received, this.progress.value.queryBytes ?? 0) });
   }
 
