@@ -1,6 +1,6 @@
 #!/bin/sh
 # Ensures that only one machine runs Fog's database and writes to its archive. install-primary.sh installs it as fog-primary.
-# See "One primary" in docs/operators/fog-backup.md.
+# See "One primary" in docs/operators/fog-recovery.md.
 #
 # A record is the line "DOMAIN GENERATION ADDRESS ID", and a higher generation supersedes all lower ones. The database's
 # machine stores its own record in `claim` and on the backup storage, and each machine stores the newest that it has read in
@@ -15,7 +15,7 @@ postponed=/run/postgresql/fog-start-postponed
 . $state/settings
 
 fail() {
-  echo "fog-primary: $1 See \"One primary\" in docs/operators/fog-backup.md." >&2
+  echo "fog-primary: $1 See \"One primary\" in docs/operators/fog-recovery.md." >&2
   exit 1
 }
 read_state() { [ ! -f "$state/$1" ] || cat "$state/$1"; }

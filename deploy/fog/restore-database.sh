@@ -1,6 +1,6 @@
 #!/bin/sh
 # Restores Debian 12's default PostgreSQL cluster from /mnt/fog-backup on another machine, and starts it. Run it as root, after
-# install-primary.sh. It never overwrites a database, and can be repeated after an interruption. See docs/operators/fog-backup.md.
+# install-primary.sh. It never overwrites a database, and can be repeated after an interruption. See docs/operators/fog-recovery.md.
 #
 #   sh restore-database.sh --other-is-off      confirms that the database's previous machine is off
 set -eu

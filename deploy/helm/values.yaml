@@ -8,7 +8,7 @@ imagePullSecrets: []
 # Either sgx or simulated. Simulated enclaves protect nothing, and public networks reject them.
 enclaves: simulated
 # If it is empty, a new installation uses the cluster's default class, and an existing one keeps its class. To change the
-# class or a `disk` size, see docs/operators/kubernetes-upgrades.md.
+# class or a `disk` size, see docs/operators/kubernetes.md.
 storageClass: ""
 # Adds the Namespace to the output of `helm template`. For `helm install`, the namespace must already exist.
 renderNamespace: false
@@ -18,7 +18,7 @@ monitoringNamespace: monitoring
 shareMachines: false
 
 # The settings of every pod. The sections sgx, consensus, objectStore, postgres, fog, walletService, gateway and explorer
-# accept the same keys for their own pods: see docs/operators/helm-chart.md.
+# accept the same keys for their own pods: see docs/operators/kubernetes.md.
 nodeSelector: {}
 tolerations: []
 affinity: {}
@@ -44,8 +44,8 @@ sgx:
 
 consensus:
   blockVersion: 4
-  # Set `haltAtBlock` to halt all nodes for a change. See docs/operators/maintenance.md.
-  # A new installation needs only 64Gi for 4 million blocks. See docs/operators/sizing.md.
+  # Set `haltAtBlock` to halt all nodes for a change. See docs/operators/consensus.md.
+  # A new installation needs only 64Gi for 4 million blocks. See docs/operators/README.md.
   disk: 512Gi
   # Wallets connect to clientHost, and other nodes connect to peerHost. A node may have its own `image`.
   # Set `lostVotes: true` on a node before you replace its volume. See docs/operators/restarts.md#lost-votes.
@@ -62,7 +62,7 @@ archive:
 
 # The ledger copies of Fog, the wallet service and the explorer.
 ledger:
-  # A new installation needs only 64Gi for 4 million blocks. See docs/operators/sizing.md.
+  # A new installation needs only 64Gi for 4 million blocks. See docs/operators/README.md.
   disk: 512Gi
   # Nodes to follow in addition to consensus.nodes, such as { uri: "mc://node.example.org/", archive: "https://example.org/blocks/" }.
   externalNodes: []
@@ -92,9 +92,9 @@ fog:
   shards: [0-4000000, 4000000-8000000]
   # `capacity` is the number of outputs or key images in each store (--omap-capacity). The default has room for 10 million
   # before the capacity alert fires. A store requests one core for each of its `partitions` (--partitions).
-  # At the default capacity, a view store needs 2 partitions to avoid stripes. See docs/operators/fog-sizing.md.
+  # At the default capacity, a view store needs 2 partitions to avoid stripes. See docs/operators/fog-configuration.md.
   # With two or more `storeReplicas` for each range, restarting a store is not an outage. Before you change this value in an
-  # existing installation, see docs/operators/kubernetes-upgrades.md.
+  # existing installation, see docs/operators/kubernetes.md.
   view: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1 }
   # You must add `obliviousOutputs` (--oblivious-outputs). With a number, each ledger router holds up to that many outputs in its
   # enclave, at about 700 bytes each, so that its machine does not learn ring members. With `off`, the machine sees them.

@@ -91,7 +91,7 @@ load them. The thresholds assume a block every few seconds, so adjust them for y
 
 ## Find the component at fault
 
-One failure can delay several servers, so resolve \`ServerIsDown\` and \`ServerIsMissing\` first. Other summaries, and [\`doctor\`](doctor.md)'s findings,
+One failure can delay several servers, so resolve \`ServerIsDown\` and \`ServerIsMissing\` first. Other summaries, and [\`doctor\`](monitoring.md)'s findings,
 end with \`waiting for: COMPONENT\` if the cause is known. Follow these components until you reach one that is down or names no other, and repair
 it. The others then catch up automatically.
 
@@ -116,7 +116,7 @@ Also run \`mobilecoin fog-report-cli\` with a user's address every hour. If it f
 report server and then ingest. If you run an overseer, confirm with \`GET /status\` that it is enabled.
 
 \`FogBackupFailed\` fires if the database's weekly backup or its hourly archive check fails, and stays active until that job succeeds. Check that the
-backup storage is mounted and not full, and [run the job manually](fog-backup.md#archive-continuously) to see the error. After a successful
+backup storage is mounted and not full, and [run the job manually](fog-recovery.md#archive-continuously) to see the error. After a successful
 manual run, the alert can take about an hour to clear.
 
 ## Notifications

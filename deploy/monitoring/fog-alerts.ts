@@ -114,12 +114,12 @@ export const fogAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "Ingest created {{ $value }} invocations within a week, and phones will query each one forever",
-      todo: "Find out whether the active ingest server keeps restarting, failing over, failing to store blocks or filling its user table, and [keep invocations rare](phone-sdks.md#invocations). The alert clears a week after the extra invocations.",
+      todo: "Find out whether the active ingest server keeps restarting, failing over, failing to store blocks or filling its user table, and [keep invocations rare](../sdk/phone-sdks.md#invocations). The alert clears a week after the extra invocations.",
       example: { [ingest("invocation_count", ',instance="a"')]: "2x3 6x30" },
     },
     {
       ...declareAlert("IngestIsBehind"),
-      todo: "Check the [component at fault](alerts.md#find-the-component-at-fault). If the alert names none, read the server's [log](fog-messages.md#ingest-servers).",
+      todo: "Check the [component at fault](alerts.md#find-the-component-at-fault). If the alert names none, read the server's [log](fog-alerts.md#ingest-servers).",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [ingest("last_processed_block_index", ',instance="a"')]: "90x30",
@@ -185,7 +185,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("RecoveryDatabaseArchivingFails"),
-      todo: "Fog still works, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](fog-backup.md#archive-continuously) responds, and is mounted, writable and not full. If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success.",
+      todo: "Fog still works, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](fog-recovery.md#archive-continuously) responds, and is mounted, writable and not full. If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success.",
       example: {
         'fog_recovery_db_archiving_failing{instance="a",part="ingest"}': "1x30",
         'fog_recovery_db_archiving_failing{instance="a",part="view"}': "1x30",
@@ -212,7 +212,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ViewIsStuck"),
-      todo: "Check the [component at fault](alerts.md#find-the-component-at-fault). If ingest is current, view is [`blocked on an ingress key`](fog-messages.md#view-and-ledger-servers), or reads another database or a lagging replica. Silence this alert for a store of the reference that has loaded its entire range, which it does not report.",
+      todo: "Check the [component at fault](alerts.md#find-the-component-at-fault). If ingest is current, view is [`blocked on an ingress key`](fog-alerts.md#view-and-ledger-servers), or reads another database or a lagging replica. Silence this alert for a store of the reference that has loaded its entire range, which it does not report.",
       example: {
         [ledger('instance="a"')]: "100+1x30",
         [view("highest_processed_block_count", ',instance="v"')]: "90x30",
@@ -233,7 +233,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("LastBlockRangeEndsSoon"),
-      todo: `[Add a store](tasks/08-scale.md) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
+      todo: `[Add a store](deployment-fog.md) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
       example: {
         'chain_source_blocks{instance="r",role="fog-view-router"}': "380x30",
         'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
@@ -241,7 +241,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("LastBlockRangeHasEnded"),
-      todo: "No store of this router covers the latest blocks. [Add a store](tasks/08-scale.md) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
+      todo: "No store of this router covers the latest blocks. [Add a store](deployment-fog.md) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
       example: {
         'chain_source_blocks{instance="r",role="fog-view-router"}': "401x30",
         'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
@@ -253,7 +253,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes",
-      todo: "This is normal at startup. If it persists, check the CPU load, and [add shards](tasks/08-scale.md), which requires the [separate servers](deployment-fog.md#move-from-fog-run).",
+      todo: "This is normal at startup. If it persists, check the CPU load, and [add shards](deployment-fog.md), which requires the [separate servers](deployment-fog.md#move-from-fog-run).",
       example: { [view("db_fetcher_num_queued_records", ',instance="v"')]: "500x40" },
     },
     {
@@ -270,7 +270,7 @@ export const fogAlerts: AlertGroup = {
       summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its capacity",
       details: "{{ if $labels.map }} for outputs (--oblivious-outputs){{ end }}",
       fogHostTodo: "Upgrade the host, so that its maps [grow automatically](fog-configuration.md#memory).",
-      todo: 'A full store stops loading blocks. Start a replacement with a larger `--omap-capacity` and enough memory, or [add a shard](tasks/08-scale.md). If the label is `map="outputs"`, [raise `--oblivious-outputs`](tasks/08-scale.md#grow-the-output-map) instead, because that map holds the whole ledger. A store that has loaded its entire range does not raise this alert.',
+      todo: 'A full store stops loading blocks. Start a replacement with a larger `--omap-capacity` and enough memory, or [add a shard](deployment-fog.md). If the label is `map="outputs"`, [raise `--oblivious-outputs`](deployment-fog.md#grow-the-output-map) instead, because that map holds the whole ledger. A store that has loaded its entire range does not raise this alert.',
       example: {
         [view("map_entries", ',instance="v"')]: "900x30",
         [view("map_capacity", ',instance="v"')]: "1000x30",
@@ -296,7 +296,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "15m",
       severity: "warning",
       summary: "{{ $labels.instance }} can enlarge its maps for only about {{ $value }} more days",
-      todo: "A host of `mobilecoin fog` is approaching the [limit of its memory or of a manifest](fog-configuration.md#memory), at which its wallets can no longer sync. Add memory or sign a larger manifest, and [restart the hosts](fog-maintenance.md#restart-a-host) one at a time. Near the [output limit](fog-sizing.md#oblivious-outputs), [move to the separate servers](deployment-fog.md#move-from-fog-run).",
+      todo: "A host of `mobilecoin fog` is approaching the [limit of its memory or of a manifest](fog-configuration.md#memory), at which its wallets can no longer sync. Add memory or sign a larger manifest, and [restart the hosts](fog-maintenance.md#restart-a-host) one at a time. Near the [output limit](fog-configuration.md#oblivious-outputs), [move to the separate servers](deployment-fog.md#move-from-fog-run).",
       example: { [`${DAYS_UNTIL_FULL_METRIC}{instance="h",part="ledger"}`]: "29x30" },
       counterexample: { [`${DAYS_UNTIL_FULL_METRIC}{instance="h",part="ledger"}`]: "30x30" },
     },
@@ -323,7 +323,7 @@ export const fogAlerts: AlertGroup = {
       details:
         "{{ if $labels.map }}, because its output map accepts no more outputs (--oblivious-outputs){{ end }}",
       fogHostTodo: "This host's wallets cannot sync. Follow [`FogHostCannotGrow`](#foghostcannotgrow).",
-      todo: 'The `Failed adding` log message shows whether the map is full or a record was invalid. Without a ready replica, users see no payments from the start of a view store\'s range, and a key image store fails every sync. Restart it with a larger `--omap-capacity`, or [split its range](tasks/08-scale.md). If the label is `map="outputs"`, wallets can neither sync nor pay, and replicas fill up at the same block, so [raise `--oblivious-outputs`](tasks/08-scale.md#grow-the-output-map).',
+      todo: 'The `Failed adding` log message shows whether the map is full or a record was invalid. Without a ready replica, users see no payments from the start of a view store\'s range, and a key image store fails every sync. Restart it with a larger `--omap-capacity`, or [split its range](deployment-fog.md). If the label is `map="outputs"`, wallets can neither sync nor pay, and replicas fill up at the same block, so [raise `--oblivious-outputs`](deployment-fog.md#grow-the-output-map).',
       example: {
         [view("loading_has_stopped", ',instance="v"')]: "1x30",
         [fogLedger("loading_has_stopped")]: "0x30",

@@ -28,7 +28,7 @@ export const walletStandbyAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "Every wallet service is a standby, so no deposits are reported and no withdrawals are sent",
-      todo: "Either no service can use the database, or a service that Prometheus does not scrape holds the [lease](../wallet-service/standby.md#on-several-machines). Give each wallet its own Prometheus job, because this alert considers the services of one job.",
+      todo: "Either no service can use the database, or a service that Prometheus does not scrape holds the [lease](../wallet-service/operate.md#on-several-machines). Give each wallet its own Prometheus job, because this alert considers the services of one job.",
       example: {
         'wallet_service_standby{job="w",instance="a"}': "1x30",
         'wallet_service_standby{job="w",instance="b"}': "1x30",

@@ -88,7 +88,7 @@ test("units and manifests use only existing commands, flags and variables", asyn
 });
 
 test("the sizing page lists the resources that the chart derives", () => {
-  const page = readFileSync(join(root, "docs/operators/sizing.md"), "utf8");
+  const page = readFileSync(join(root, "docs/operators/README.md"), "utf8");
   const [simulated = [], sgx = []] = examples.map((objects) =>
     objects.flatMap((object) => {
       const { spec } = templateOf(object) ?? {};

@@ -17,7 +17,7 @@ import { afterAll, expect, test } from "vitest";
 import { splitWords } from "../../apps/cli/src/commands/devnet/split-words.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 
-const guide = readFileSync(new URL("../../docs/reference/devnet.md", import.meta.url), "utf8");
+const guide = readFileSync(new URL("../../docs/sdk/devnet.md", import.meta.url), "utf8");
 const findExample = (language: string) => guide.split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;
 
 const root = mkdtempSync(join(tmpdir(), "devnet-controls-"));

@@ -14,7 +14,7 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
   test("satisfy the reference's rules for report chains", async () => {
     using directory = mkdtempDisposableSync(join(tmpdir(), "report-chain-"));
     const [chain, key] = [join(directory.path, "chain.pem"), join(directory.path, "report.key")];
-    const [root = "", leaf = ""] = commandsOf("tasks/02-certificates.md");
+    const [root = "", leaf = ""] = commandsOf("fog-maintenance.md");
     const check = () => doctor("fog-report-server", "--signing-chain", chain, "--signing-key", key);
 
     runCommands(directory.path, root + leaf);
@@ -29,7 +29,7 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
   });
 
   test.each([
-    ["tasks/02-certificates.md#create-the-certificates", "root.key"],
+    ["fog-maintenance.md#create-the-certificates", "root.key"],
     ["deployment.md#use-tls-with-a-private-ca", "ca.key"],
   ])("are never replaced by repeating %s, even if %s is offline", (link, offlineKey) => {
     using directory = mkdtempDisposableSync(join(tmpdir(), "certificates-"));

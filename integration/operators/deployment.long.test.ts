@@ -263,13 +263,13 @@ test("payments continue during a rolling restart, and a validator joins and leav
   writeNetwork(3, { broadcastPeers: [...peers.values()], knownPeers: [], ...trustOthers(3) });
 
   const inputs = { ...identify(3), ARCHIVE };
-  const { output } = await follow("maintenance.md#add-a-validator", inputs, 0, 1);
+  const { output } = await follow("consensus.md#add-a-validator", inputs, 0, 1);
   editNetworks(({ broadcastPeers }) => ({
     broadcastPeers: [...broadcastPeers, createPeerUri(added, output)],
   }));
   for (const index of PLANNED)
     await payDuring(() => follow("restarts.md#upgrade-without-downtime", identify(index)));
-  await follow("maintenance.md#add-a-validator", inputs, 1);
+  await follow("consensus.md#add-a-validator", inputs, 1);
   editNetworks((_, index) => trustOthers(index));
   // A quorum is now three nodes, so this block needs the new node's votes.
   await restartInTurn(() => expectAgreement(0, 1, 3));
@@ -277,7 +277,7 @@ test("payments continue during a rolling restart, and a validator joins and leav
 
   editNetworks((_, index) => ({ quorumSet: original[index]!.quorumSet }));
   await restartInTurn();
-  await follow("maintenance.md#remove-a-validator", identify(3));
+  await follow("consensus.md#remove-a-validator", identify(3));
   expect(globSync("*@node3.pid", { cwd: directory })).toEqual([]);
   editNetworks((_, index) => original[index]!);
   await restartInTurn(() => expectAgreement(0, 1));
@@ -286,8 +286,8 @@ test("payments continue during a rolling restart, and a validator joins and leav
 
 test("a node votes with a new message-signing key", LONG, async () => {
   const inputs = identify(0);
-  const { output } = await follow("maintenance.md#replace-a-message-signing-key", inputs, 0, 1);
-  await follow("maintenance.md#replace-a-message-signing-key", inputs, 1);
+  const { output } = await follow("consensus.md#replace-a-message-signing-key", inputs, 0, 1);
+  await follow("consensus.md#replace-a-message-signing-key", inputs, 1);
   const changed = createPeerUri(nodes[0]!, output);
   editNetworks(({ broadcastPeers }) => ({
     broadcastPeers: broadcastPeers.map((uri) => (uri.responderId === changed.responderId ? changed : uri)),
@@ -307,7 +307,7 @@ test.for(["a lost disk", "a rollback"])("a node is restored after %s", LONG, asy
   await follow("restarts.md#back-up-a-node", { NAME: "node2", FILES, BACKUP });
   await payDuring(async () => {
     // After a rollback, all files exist, and the procedure must not let the node use their votes.
-    if (failure === "a lost disk") await follow("drills.md#lose-a-validators-disk", identify(2));
+    if (failure === "a lost disk") await follow("restarts.md#lose-a-validators-disk", identify(2));
     await follow("restarts.md#restore-a-node", { ...identify(2), BACKUP, ARCHIVE });
   });
   expect(readLog("node2")).toContain("the wait for lost votes has ended");
@@ -340,7 +340,7 @@ test("restored archives supply a complete ledger copy", LONG, async () => {
 });
 
 test("the network halts and resumes", LONG, async () => {
-  const { inputs, steps } = readProcedure("maintenance.md#halt-the-network-for-a-change");
+  const { inputs, steps } = readProcedure("consensus.md#halt-the-network-for-a-change");
   const N = `${(await readLatestBlock()).index}`;
   for (const step of steps) {
     for (const index of plan.nodes.keys())

@@ -4,7 +4,7 @@ import { stepsOf } from "../../testkit/cli/terminal.ts";
 import { type DebianCluster, hasDebianBackupTools, startDebianCluster } from "./debian-cluster.ts";
 import { EXPIRY_WINDOW, FogSite, listUris, stop } from "./fog-site.ts";
 
-const GUIDE = fileURLToPath(new URL("../../docs/operators/fog-backup.md", import.meta.url));
+const GUIDE = fileURLToPath(new URL("../../docs/operators/fog-recovery.md", import.meta.url));
 
 /** Returns the guide's two procedures, with a temporary mount point and a shorter `archive_timeout`. */
 function readGuide({ directory }: DebianCluster) {

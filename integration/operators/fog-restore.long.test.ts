@@ -72,7 +72,7 @@ describe.skipIf(!hasPostgres())("fog-restore", () => {
       site.payTo(old.server.ingressPublicKey, 7n);
       expect(await wallets.catchUp()).toEqual({ android: 100n, ios: site.owned() });
 
-      // As docs/operators/phone-sdks.md describes, iOS counts a payment to the new key twice if it is in the range.
+      // As docs/sdk/phone-sdks.md describes, iOS counts a payment to the new key twice if it is in the range.
       await site.flow(fresh, 5);
       expect(await wallets.catchUp()).toEqual({ android: 600n, ios: site.owned() + 400n });
       expect(await site.restore("--new", listUris(fresh), "--yes")).toMatchObject({ status: 0 });

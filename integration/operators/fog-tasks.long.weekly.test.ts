@@ -49,7 +49,7 @@ test.skipIf(!hasPostgres())(
     const stop = (name: string) =>
       operator.run(`kill $(< ${name}.pid); tail --pid $(< ${name}.pid) -f /dev/null`);
     const lose = (name: string) =>
-      follow("drills.md#lose-a-fog-host", { PID: read(`${name}.pid`).trim(), PRACTICE_DIR: name });
+      follow("restarts.md#lose-a-fog-host", { PID: read(`${name}.pid`).trim(), PRACTICE_DIR: name });
     let balance = 12.5;
     const pay = () =>
       operator.run(`export MC_PASSWORD=practice
@@ -94,7 +94,7 @@ test.skipIf(!hasPostgres())(
     ] as const) {
       const checkDatabase = () => follow("fog-recovery.md#check-the-database", { DATABASE_URL });
       await checkDatabase();
-      await follow("drills.md#lose-the-fog-database", {
+      await follow("restarts.md#lose-the-fog-database", {
         ADMIN_URL: postgres.url,
         PRACTICE_DATABASE: lost,
       });

@@ -276,7 +276,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
     return `insecure-fog-ingest://localhost:${port + 10}/`;
   }
   const loseIngest = (port: number) =>
-    follow("drills.md#lose-an-ingest-server", { PID: read(`${port}.pid`).trim() });
+    follow("restarts.md#lose-an-ingest-server", { PID: read(`${port}.pid`).trim() });
 
   test("deliver a payment", async () => {
     DATABASE_URL = await createDatabase("operators");
@@ -298,7 +298,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
 
   test("renew the certificate", async () => {
     const chain = read("chain.pem");
-    await follow("tasks/02-certificates.md#renew-the-certificate", { CERTIFICATES: directory });
+    await follow("fog-maintenance.md#renew-the-certificate", { CERTIFICATES: directory });
     expect(read("chain.pem")).not.toBe(chain);
   });
 
@@ -328,7 +328,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   });
 
   test("mint a token", async () => {
-    await follow("tasks/mint.md", {
+    await follow("deployment.md", {
       NODE: "insecure-mc://localhost:4711",
       MC_CHAIN_ID: "example",
       TOKEN_ID: "1",
@@ -342,7 +342,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   });
 
   test("shard the view server", async () => {
-    const terminal = await follow("tasks/08-scale.md#shard-by-block-range", {
+    const terminal = await follow("deployment-fog.md#shard-by-block-range", {
       DATABASE_URL,
       MC_CHAIN_ID: "example",
       ENCLAVE,
@@ -387,7 +387,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
           .replace("WINDOW=100", "WINDOW=4"),
     );
     await follow("deployment-fog.md#add-a-backup", { ACTIVE, ACTIVE_PEER, BACKUP, PEERS, MC_ADMIN_TOKEN });
-    await follow("tasks/10-update-microcode.md#ingest-servers", { SERVERS: `${ACTIVE} ${BACKUP}` });
+    await follow("sgx.md#ingest-servers", { SERVERS: `${ACTIVE} ${BACKUP}` });
     await runInTutorial("kill %?server2.state %?server1.state");
     await pay();
 

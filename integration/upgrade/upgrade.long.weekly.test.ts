@@ -24,7 +24,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const { version, commit } = RELEASES.findLast((release) => hasOtherIngestEnclave(release.version))!;
 
 const MC_USER_CAPACITY = "65536";
-const UPGRADE = "tasks/09-upgrade-enclave.md";
+const UPGRADE = "../upgrading.md";
 const NETWORK = "wallets.json";
 const NODE_NAMES = ["node1", "node2", "node3"];
 const NODE_URIS = [4711, 4712, 4713].map((port) => `insecure-mc://localhost:${port}/`);
@@ -97,10 +97,10 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   await follow(`${UPGRADE}#check-the-result`, { NETWORK, WATCHER_DB: "watcher" });
 
   for (const INSTANCE of ["ingest4", "ingest3"]) {
-    await follow("drills.md#simulate-a-microcode-update", { INSTANCE, SEAL: `${INSTANCE}.seal` });
-    await follow("tasks/10-update-microcode.md#ingest-servers", { SERVERS: cluster.join(" ") });
+    await follow("restarts.md#simulate-a-microcode-update", { INSTANCE, SEAL: `${INSTANCE}.seal` });
+    await follow("sgx.md#ingest-servers", { SERVERS: cluster.join(" ") });
   }
-  await follow("tasks/10-update-microcode.md#consensus-nodes", {
+  await follow("sgx.md#consensus-nodes", {
     NODE: "node2",
     SEALED_KEY: "node2/sealed-key",
     NETWORK,
@@ -143,7 +143,7 @@ mobilecoin fog-ingest-server --local-node-id localhost:${port} --peer-listen-uri
 
 /** Stops all nodes and starts them with the new enclave. Every operator completes a step before the next one starts. */
 async function upgradeNodes(deployment: Deployment, waitForPayment: () => Promise<void>): Promise<void> {
-  const stopAll = readProcedure("maintenance.md#stop-all-nodes-for-a-change");
+  const stopAll = readProcedure("consensus.md#stop-all-nodes-for-a-change");
   const upgrade = readProcedure(`${UPGRADE}#upgrade-the-consensus-nodes`);
   const NODES = deployment.mapPorts(NODE_URIS.join());
   const followStop = (NAME: string, start: number, end?: number) =>

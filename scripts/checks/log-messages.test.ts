@@ -8,7 +8,7 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 /** The source files of the servers' log messages. */
 const SOURCES = ["packages/{fog,node,wallet}/*/src/**/*.ts", "apps/cli/src/**/*.ts"];
 
-const PAGES = ["docs/operators/messages.md", "docs/operators/fog-messages.md"];
+const PAGES = ["docs/operators/alerts.md", "docs/operators/fog-alerts.md"];
 
 /** The manual lists only the start of longer messages. */
 const SHOWN_LENGTH = 50;

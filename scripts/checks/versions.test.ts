@@ -34,7 +34,7 @@ test("the documented minimum engine versions match the manifest", () => {
   const pin = manifest("scripts/pinned-node/");
   const major = /^>=(\d+)$/.exec(engines.node)?.[1];
   expect([devEngines.runtime.version, pin.engines.node]).toEqual([engines.node, engines.node]);
-  for (const page of ["README.md", "CONTRIBUTING.md", "docs/operators/platforms.md"]) {
+  for (const page of ["README.md", "CONTRIBUTING.md", "docs/install.md"]) {
     expect(textOf(page), page).toContain(`Node.js ${major} or later`);
   }
   expect(textOf("README.md").toLowerCase()).toContain(`${browserslist.join(", ")} or later`);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { buildProgram } from "../../apps/cli/src/program.ts";
 import { replaceGeneratedPart } from "./generated-part.ts";
 
-export const COMMANDS_PAGE = "docs/reference/cli.md";
+export const COMMANDS_PAGE = "docs/command-line.md";
 
 /** Returns the page with the current list. @throws Error if the page lacks the list's markers. */
 export async function buildCommandsPage(root: string): Promise<string> {

@@ -8,7 +8,7 @@ import { REFERENCE_PROGRAMS } from "../../apps/cli/src/reference/programs.ts";
 import { programs, rowsOf } from "../../apps/cli/src/reference/testing/flag-rows.ts";
 import { buildSettingsSection } from "../../deploy/reference/page.ts";
 
-export const FLAGS_PAGE = fileURLToPath(new URL("../../docs/operators/flags.md", import.meta.url));
+export const FLAGS_PAGE = fileURLToPath(new URL("../../docs/operators/migration.md", import.meta.url));
 const MARKER = "<!-- The rest of this page is generated. To update it, run: npm run generate -->";
 
 /** Returns the page's handwritten introduction, followed by the current tables. Throws if the page has no marker. */

@@ -25,16 +25,16 @@ export const GENERATORS: readonly Generator[] = [
     ],
   },
   { name: "public-names", script: "scripts/record-public-names.ts", files: ["integration/public-names.txt"] },
-  { name: "flags", script: "scripts/generate/write-flags-page.ts", files: ["docs/operators/flags.md"] },
+  { name: "flags", script: "scripts/generate/write-flags-page.ts", files: ["docs/operators/migration.md"] },
   {
     name: "ingest-errors",
     script: "scripts/generate/write-ingest-errors.ts",
-    files: ["docs/operators/fog-messages.md"],
+    files: ["docs/operators/fog-alerts.md"],
   },
   {
     name: "fog-sizing",
     script: "scripts/generate/write-fog-sizing.ts",
-    files: ["docs/operators/fog-sizing.md", "docs/operators/fog-configuration.md", "bench/README.md"],
+    files: ["docs/operators/fog-configuration.md", "docs/operators/fog-configuration.md", "bench/README.md"],
   },
   {
     name: "guides",
@@ -56,7 +56,7 @@ export const GENERATORS: readonly Generator[] = [
         : "deploy/kubernetes, because Helm 4 is not on the PATH. If you changed deploy/helm, install Helm 4 and run this command again.",
   },
   { name: "reference", script: "scripts/reference/main.ts", files: ["docs/sdk/api/**/*.md"] },
-  { name: "commands", script: "scripts/generate/write-commands-page.ts", files: ["docs/reference/cli.md"] },
+  { name: "commands", script: "scripts/generate/write-commands-page.ts", files: ["docs/command-line.md"] },
   { name: "landing", script: "scripts/generate/write-landing-page.ts", files: ["docs/README.md"] },
   { name: "audit-scope", script: "scripts/generate/write-audit-scope.ts", files: ["SECURITY.md"] },
 ];

@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 const ROOT = join(import.meta.dirname, "../..");
 const MARKER = "<!-- The rest of this page is generated. To update it, run: npm run generate -->";
-export const MESSAGES_PAGE = join(ROOT, "docs/operators/fog-messages.md");
+export const MESSAGES_PAGE = join(ROOT, "docs/operators/fog-alerts.md");
 export const ERROR_SOURCE = join(ROOT, "packages/fog/ingest/src/error.ts");
 
 interface DocumentedError {

@@ -22,8 +22,8 @@ const TASK_PAGES = [
   { path: "tasks/chat.md", title: "Pay in conversations", guide: "sdk/chat.md" },
   { path: "tasks/stores.md", title: "Store a wallet", guide: "reference/wallets.md" },
   { path: "tasks/networks.md", title: "Connect to a network", guide: "reference/networks.md" },
-  { path: "tasks/recover.md", title: "Recover funds", guide: "sdk/recover.md" },
-  { path: "tasks/offline-signing.md", title: "Sign without the spend key", guide: "sdk/offline-signing.md" },
+  { path: "tasks/recover.md", title: "Recover funds", guide: "sdk/wallets.md" },
+  { path: "tasks/offline-signing.md", title: "Sign without the spend key", guide: "sdk/signers.md" },
   { path: "tasks/keys.md", title: "Create and restore keys" },
   { path: "tasks/key-files.md", title: "Read and write key files" },
   { path: "tasks/addresses.md", title: "Share addresses" },
@@ -40,8 +40,8 @@ const PLATFORM_PAGES = [
 
 /** One page for the wallet service's client, and one for each of its resources. */
 const SERVICE_PAGES = [
-  { path: "service/client.md", title: "Service client", guide: "wallet-service/client.md" },
-  { path: "service/accounts.md", title: "Accounts", guide: "wallet-service/client.md" },
+  { path: "service/client.md", title: "Service client", guide: "wallet-service/exchange.md" },
+  { path: "service/accounts.md", title: "Accounts", guide: "wallet-service/exchange.md" },
   { path: "service/addresses.md", title: "Addresses", guide: "wallet-service/deposits.md" },
   { path: "service/invoices.md", title: "Invoices", guide: "wallet-service/invoices.md" },
   { path: "service/deposits.md", title: "Deposits", guide: "wallet-service/deposits.md" },
@@ -51,7 +51,7 @@ const SERVICE_PAGES = [
 ] as const satisfies readonly ReferencePage[];
 
 const LOW_LEVEL_PAGES = [
-  { path: "tasks/low-level.md", title: "Low-level building blocks", guide: "reference/entry-points.md" },
+  { path: "tasks/low-level.md", title: "Low-level building blocks", guide: "install.md" },
   { path: "tasks/low-level-network.md", title: "Low-level network access", guide: "reference/networks.md" },
 ] as const satisfies readonly ReferencePage[];
 

@@ -49,7 +49,7 @@ export function sliceProcedure({ inputs, steps }: Procedure, start: number, end?
 
 /** Returns the steps of a release's tutorial, or of one section. A numbered item that starts with a link includes the linked steps. */
 export function readFirstHour(manual = MANUAL, anchor?: string): Step[] {
-  return readText(join(manual, "first-hour.md"), anchor)
+  return readText(join(manual, "deployment.md"), anchor)
     .split(/^\d\. \[.*?\]\((.*?)\)/m)
     .flatMap((part, index) => (index % 2 === 0 ? parseSteps(part) : readProcedure(part, manual).steps));
 }

@@ -63,7 +63,7 @@
       holds: "{{ others | selectattr('has_database') | list == [] }}"
       problem: >-
         The other machine has a database, and two copies would diverge and damage their archive. If that is Fog's database, an ordinary
-        run without fog_rebuild joins a blank machine to it. If both have one, follow "One primary" in docs/operators/fog-backup.md.
+        run without fog_rebuild joins a blank machine to it. If both have one, follow "One primary" in docs/operators/fog-recovery.md.
     - subject: creation
       holds: "{{ fog_procedure != 'create' or not (has_other_fog or not (is_blank or is_started)) }}"
       problem: >-

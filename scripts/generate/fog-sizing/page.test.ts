@@ -15,7 +15,7 @@ test("the Fog sizing tables are current", () => {
 
 test("the page states the largest partition that the map accepts", () => {
   const capacity =
-    1e6 * Number(/at most about (\d+) million/.exec(read("docs/operators/fog-sizing.md"))?.[1]);
+    1e6 * Number(/at most about (\d+) million/.exec(read("docs/operators/fog-configuration.md"))?.[1]);
   expect(listMapMemories({ ...RECORD_ENTRY, capacity })).not.toEqual([]);
   expect(() => listMapMemories({ ...RECORD_ENTRY, capacity: capacity + 1e6 })).toThrow("not enough memory");
 });

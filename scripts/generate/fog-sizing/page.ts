@@ -49,7 +49,7 @@ export function buildSizingPages(root: string): ReadonlyMap<string, string> {
   ];
   const model = [buildUnitCosts(), buildIntermediateResults(), buildMapMeasurements()];
   return new Map([
-    fill("docs/operators/fog-sizing.md", sizing),
+    fill("docs/operators/fog-configuration.md", sizing),
     fill("bench/README.md", model),
     fill("docs/operators/fog-configuration.md", [buildHostMemory()]),
   ]);

@@ -1,4 +1,4 @@
-/** The workloads and deployments that docs/operators/fog-sizing.md shows. */
+/** The workloads and deployments that docs/operators/fog-configuration.md shows. */
 import { MAX_PARTITIONS } from "@mobilecoin-ts/fog-shards";
 import { findUnstripedPartitions } from "../../../packages/fog/shards/src/server/stripe-advice.ts";
 import { RECORD_ENTRY } from "../../../packages/fog/view/src/server/view-server.ts";

@@ -1,4 +1,4 @@
-/** The measurements behind docs/operators/fog-sizing.md. After changing one, run `npm run generate -- fog-sizing`. */
+/** The measurements behind docs/operators/fog-configuration.md. After changing one, run `npm run generate -- fog-sizing`. */
 
 /** A result for full maps of 1 million and of 10 million entries. */
 export type BySize<Result> = readonly [oneMillion: Result, tenMillion: Result];

@@ -33,17 +33,17 @@ export function* systemdScenario(sandbox: Sandbox): Checks {
     "the manual creates the network's files",
     () => Promise.all([operator.createNetworkFiles(), precompile(sandbox, image), startDatabase(sandbox)]),
   ];
-  yield ["the manual starts the node's units", () => operator.follow("systemd.md#start-a-node")];
+  yield ["the manual starts the node's units", () => operator.follow("deployment.md#start-a-node")];
   yield [
     "the manual starts a Fog host",
     async () => {
-      await operator.follow("systemd.md#start-fog", { DATABASE_URL: HOST_DATABASE_URL });
+      await operator.follow("deployment.md#start-fog", { DATABASE_URL: HOST_DATABASE_URL });
       renameSync(join(directory, "wallets.json"), hostDescription);
     },
   ];
   yield [
     "the manual starts separate Fog servers",
-    () => operator.follow("systemd.md#start-separate-fog-servers", { DATABASE_URL }),
+    () => operator.follow("deployment.md#start-separate-fog-servers", { DATABASE_URL }),
   ];
   yield ["HAProxy starts with the example's configuration", () => startProxy(sandbox)];
   const payments = new Payments(sandbox, directory);

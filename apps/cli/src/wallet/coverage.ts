@@ -9,7 +9,7 @@ const NODE_TIMEOUT_MS = 10_000;
 /** The advice that accompanies every warning about an unknown subaddress. */
 export const INVOICE_NOTE =
   "note: a search cannot find the subaddresses of invoices; if a wallet service created invoices for this account, " +
-  'see "Recovery from the phrase" in docs/reference/invoices.md\n';
+  'see "Recovery from the phrase" in docs/wallet-service/invoices.md\n';
 
 /** Returns the first block that a wallet scans, or undefined if it skips no blocks. */
 export function findFirstBlock({ snapshot: { coverage } }: OpenWallet): bigint | undefined {

@@ -87,7 +87,7 @@ describe("accounts", () => {
     const [json = "", warning] = await balance("--json", "--no-fog");
     expect(JSON.parse(json).untrackedSubaddresses).toHaveLength(1);
     expect(warning).toContain('1000000 --no-fog"');
-    expect(warning).toContain("docs/reference/invoices.md");
+    expect(warning).toContain("docs/wallet-service/invoices.md");
     expect(await balance("--search-subaddresses", "12345")).toEqual([
       "0 MOB\n",
       expect.stringMatching(/not among the first 12345.*subaddresses of invoices/s),

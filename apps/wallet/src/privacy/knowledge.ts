@@ -1,6 +1,6 @@
 /**
  * The source of the wallet's statements about who can see what. It promises no more than docs/fog-privacy.md and
- * docs/reference/fee-privacy.md. A wallet cannot detect whether Fog has oblivious outputs, so it assumes that Fog sees
+ * docs/fog-privacy.md. A wallet cannot detect whether Fog has oblivious outputs, so it assumes that Fog sees
  * its rings.
  */
 import type { Network } from "@mobilecoin-ts/sdk";

@@ -92,13 +92,13 @@ test("apps and web pages can discover the network and get test funds", async () 
 
 test.each([
   {
-    page: "operators/phone-sdks.md",
+    page: "sdk/phone-sdks.md",
     ports: `? ${NODE_PORTS.client} : ${DEFAULT_PORTS.fogReport}`,
     field: /(network|fog)\["(\w+)"\]/g,
     accountIndex: /accountIndex: (\d+)/,
   },
   {
-    page: "sdk/android.md",
+    page: "sdk/phone-sdks.md",
     ports: `ports ${DEFAULT_PORTS.app}, ${NODE_PORTS.client} and ${DEFAULT_PORTS.fogReport}`,
     field: /(network|fog)\.get\w+\("(\w+)"\)/g,
     accountIndex: /"art", (\d+)/,

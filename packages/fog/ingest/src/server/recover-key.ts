@@ -87,7 +87,7 @@ async function fetchKey(key: Uint8Array, options: RecoverKeyOptions): Promise<Se
     "IngressKeyUnavailable",
     `cannot unseal the published ingress key ${bytesToHex(key)} in ${file.path}, and no peer supplied it ` +
       `(${failures.join("; ") || "this server has no peers"}). The file is unchanged. Keep the other ingest servers running. ` +
-      "If the enclave has changed, start the previous release and follow docs/operators/tasks/09-upgrade-enclave.md. " +
-      "If the machine or its microcode has changed, follow docs/operators/tasks/10-update-microcode.md",
+      "If the enclave has changed, start the previous release and follow docs/upgrading.md. " +
+      "If the machine or its microcode has changed, follow docs/operators/sgx.md",
   );
 }

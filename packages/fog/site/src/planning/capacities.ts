@@ -150,7 +150,7 @@ export class CapacityPlanner {
     if (entries >= MAX_OUTPUT_CAPACITY) {
       return {
         message: `Fog ${part} must hold ${formatCount(entries)} outputs, but fog run holds at most ${formatCount(MAX_OUTPUT_CAPACITY)}`,
-        advice: "move to the separate servers; see docs/operators/fog-sizing.md",
+        advice: "move to the separate servers; see docs/operators/fog-configuration.md",
       };
     }
     if (entries >= ceiling) {

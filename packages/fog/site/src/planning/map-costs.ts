@@ -9,7 +9,7 @@ import {
 export const CAPACITY_STEP = 65_536;
 /**
  * A larger view partition needs stripes. Another partition takes more CPU time to load, but serves lookups on another core
- * (docs/operators/fog-sizing.md#partitions-or-stripes).
+ * (docs/operators/fog-configuration.md#partitions-or-stripes).
  */
 const PARTITION_CAPACITY = 7_500_000;
 const WORKER_BYTES = 65e6;

@@ -1,5 +1,5 @@
 /**
- * A test client that is no more tolerant than the official Android and iOS SDKs (docs/operators/phone-sdks.md). It
+ * A test client that is no more tolerant than the official Android and iOS SDKs (docs/sdk/phone-sdks.md). It
  * fails on any response that would break either SDK, and never repairs its state. It shares no sync logic with
  * `FogAccount`, which would hide those responses.
  */

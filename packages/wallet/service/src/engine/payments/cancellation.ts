@@ -185,13 +185,13 @@ export class Cancellation {
     else if (isInternalKey(this.#key) || (await logs.findStored(this.#key)) !== undefined) {
       throw new SdkError(
         "InvalidPayment",
-        "cannot cancel this idempotency key, because the service assigns it to a transaction that has no lock; see docs/reference/cancellations.md",
+        "cannot cancel this idempotency key, because the service assigns it to a transaction that has no lock; see docs/reference/payments.md",
       );
     }
     if (send !== undefined) return send;
     throw new WalletServiceError(
       "ViewOnly",
-      "a cancellation needs the spend key, but this account is view-only; see docs/reference/cancellations.md",
+      "a cancellation needs the spend key, but this account is view-only; see docs/reference/payments.md",
     );
   }
 
