@@ -1,5 +1,7 @@
+import { readFileSync } from "node:fs";
 import { readAdvice } from "../../apps/cli/src/health/advice.ts";
 import { COMPONENT_ACTIONS } from "../../apps/cli/src/health/components.ts";
+import { replaceGeneratedPart } from "../../scripts/generate/generated-part.ts";
 import { type Alert, type AlertGroup, capitalize } from "./alert.ts";
 import { consensusAlerts } from "./consensus-alerts.ts";
 import { expiryAlerts } from "./expiry-alerts.ts";
@@ -84,86 +86,34 @@ function buildTest(
   };
 }
 
-const INTRODUCTION = `# Alerts
-
-This page is the runbook for the Prometheus rules in [\`alerts.yaml\`](../../deploy/monitoring/alerts.yaml). See [Monitoring](monitoring.md) to
-load them. The thresholds assume a block every few seconds, so adjust them for your network. On a Fog host, start with [Fog alerts](fog-alerts.md).
-
-## Find the component at fault
-
-One failure can delay several servers, so resolve \`ServerIsDown\` and \`ServerIsMissing\` first. Other summaries, and [\`doctor\`](monitoring.md)'s findings,
-end with \`waiting for: COMPONENT\` if the cause is known. Follow these components until you reach one that is down or names no other, and repair
-it. The others then catch up automatically.
-
-| Component | Action |
-|---|---|
-${Object.entries(COMPONENT_ACTIONS)
-  .map(([component, action]) => `| \`${component}\` | ${capitalize(readAdvice(action).text)}. |`)
-  .join("\n")}
-
-A server without the \`chain_\` metrics, such as the reference, names no component, so read its log.
-`;
-
-const FOG_INTRODUCTION = `# Fog alerts
-
-Fog also raises the [alerts of all servers](alerts.md#all-servers), such as [\`ServerIsDown\`](alerts.md#serverisdown).
-
-> [!NOTE]
-> On a Fog host, first run [\`mobilecoin fog status\`](fog-maintenance.md#check-a-host), and follow its advice.
-> \`DATABASE_URL\`, \`--pccs-url\` and \`--sources-path\` correspond to \`database\`, \`pccs_url\` and \`archives\` in \`fog.toml\`.
-
-Also run \`mobilecoin fog-report-cli\` with a user's address every hour. If it fails, your users cannot be paid, so check the
-report server and then ingest. If you run an overseer, confirm with \`GET /status\` that it is enabled.
-
-\`FogBackupFailed\` fires if the database's weekly backup or its hourly archive check fails, and stays active until that job succeeds. Check that the
-backup storage is mounted and not full, and [run the job manually](fog-recovery.md#archive-continuously) to see the error. After a successful
-manual run, the alert can take about an hour to clear.
-
-## Notifications
-
-After [Go live](fog-go-live.md), an alert [mutes those that follow from it](../../deploy/fog/alertmanager.yaml), so each cause sends one notification.
-Each machine has its own Alertmanager, because either can be lost. If both are running, both send that notification, with the same \`groupKey\`, by
-which your pager can merge them.
-
-| Outage | Notification |
-|---|---|
-| The database is down, or its machine is lost. | [\`RecoveryDatabaseIsUnreachable\`](#recoverydatabaseisunreachable) |
-| The machine without the database is lost. | [\`NoIngestBackup\`](#noingestbackup) |
-| The backup storage fails or hangs. | [\`RecoveryDatabaseArchivingFails\`](#recoverydatabasearchivingfails) |
-| The network's archives are stalled. | [\`LedgerSyncIsStalled\`](alerts.md#ledgersyncisstalled) |
-| An enclave freezes. | None if its [restart](monitoring.md#fog-hosts) is quick. Otherwise, the alert for that part's lag, such as [\`ViewIsStuck\`](#viewisstuck). |
-
-An alert that can be a symptom waits up to two minutes longer for its cause. \`FogBackupFailed\` and \`RecoveryDatabaseConnectionsAreLost\` wait 20 minutes.
-
-## Heartbeat
-
-If Prometheus, Alertmanager or your webhook is broken, no alert can tell you so. To notice that, create a check at a heartbeat service, which notifies
-you when requests *stop* arriving, and allow it five minutes. Set \`fog_heartbeat_webhook\` in the inventory to its URL, and
-[run the playbook again](fog-go-live.md#run-the-playbook-again). To watch each machine separately, set a different URL under each of the inventory's hosts.
-
-Each machine then posts the \`Heartbeat\` alert to that URL every minute or two. It pauses for 15 minutes whenever a notification cannot be delivered, so a
-broken webhook is noticed at the first alert that it loses. If the heartbeat stops, read \`journalctl --unit prometheus --unit prometheus-alertmanager\`.
-Without the setting, the heartbeat is sent nowhere.
-
-## Alerts
-`;
-
-/** Returns the runbook pages that the alerts link to, keyed by their paths in the repository. */
+/** Returns the runbook pages with their generated parts updated, keyed by their paths in the repository. */
 export function alertPages(): ReadonlyMap<string, string> {
-  // Installed rules of earlier releases link to Fog's alerts on the general page, so their anchors remain there.
-  const groups = ALERTS.map((group) => {
-    const entries = group.alerts.map(group === fogAlerts ? formatFogLink : formatEntry);
-    return `## ${group.title}\n\n${entries.join("\n")}`;
-  });
+  const groups = ALERTS.filter((group) => group !== fogAlerts).map(
+    ({ title, alerts }) => `## ${title}\n\n${alerts.map(formatEntry).join("\n")}`,
+  );
   return new Map([
-    [`docs/operators/${GENERAL_PAGE}`, [INTRODUCTION, ...groups].join("\n")],
-    [`docs/operators/${FOG_PAGE}`, [FOG_INTRODUCTION, ...fogAlerts.alerts.map(formatEntry)].join("\n")],
+    fillPage(GENERAL_PAGE, {
+      "table of components": formatComponents(),
+      "list of alerts": groups.join("\n"),
+    }),
+    fillPage(FOG_PAGE, { "list of alerts": fogAlerts.alerts.map(formatEntry).join("\n") }),
   ]);
 }
 
-function formatFogLink({ name }: Alert): string {
-  const anchor = name.toLowerCase();
-  return `<a id="${anchor}"></a>[${name}](${FOG_PAGE}#${anchor})\n`;
+/** Returns a page's path, and its text with the given content between the markers of each part. */
+function fillPage(page: string, parts: Readonly<Record<string, string>>): [string, string] {
+  const path = `docs/operators/${page}`;
+  let text = readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+  for (const [part, content] of Object.entries(parts))
+    text = replaceGeneratedPart(path, text, part, content.trimEnd());
+  return [path, text];
+}
+
+function formatComponents(): string {
+  const rows = Object.entries(COMPONENT_ACTIONS).map(
+    ([component, action]) => `| \`${component}\` | ${capitalize(readAdvice(action).text)}. |`,
+  );
+  return `| Component | Action |\n|---|---|\n${rows.join("\n")}`;
 }
 
 function formatEntry({ name, severity, lasting, summary, todo, fogHostTodo }: Alert): string {

@@ -6,7 +6,7 @@ import pg from "pg";
 import { expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { DEFAULT_USER_CAPACITY } from "../../packages/fog/ingest/src/server/ingest-server-options.ts";
-import { MANUAL, readFirstHour } from "../../testkit/cli/procedure.ts";
+import { readProcedure } from "../../testkit/cli/procedure.ts";
 import { listSeparateFogSteps } from "../../testkit/cli/separate-fog.ts";
 import { installCommand, type Step, Terminal } from "../../testkit/cli/terminal.ts";
 import { buildManifest, hasGramine, NO_GRAMINE, WORKERS } from "./installed-gramine.ts";
@@ -55,7 +55,7 @@ test("a Fog wallet receives and sends a payment on the first hour's network", { 
   await using parts = new AsyncDisposableStack();
   const { path: directory } = parts.use(mkdtempDisposableSync(join(tmpdir(), "gramine-")));
 
-  let steps = [...readFirstHour(MANUAL, "bring-up-a-new-network"), ...listSeparateFogSteps()];
+  let steps = [...readProcedure("deployment.md#bring-up-a-new-network").steps, ...listSeparateFogSteps()];
   for (const { command, program, flags } of SERVERS) {
     const line = new RegExp(`mobilecoin ${command} .*\\$ENCLAVE`, "g");
     expect(

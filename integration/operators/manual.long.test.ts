@@ -30,7 +30,7 @@ const operator = new Operator(directory, { PATH });
 const follow = (link: string, inputs: Record<string, string>) => operator.follow(readProcedure(link), inputs);
 const startServer = (commands: string) =>
   operator.follow({ inputs: [], steps: [{ isServer: true, commands }] });
-const bringUp = readFirstHour(MANUAL, "bring-up-a-new-network");
+const bringUp = readProcedure("deployment.md#bring-up-a-new-network").steps;
 const resources = new AsyncDisposableStack();
 /** The tutorial's terminal. No other procedure runs in it. */
 let tutorial: Terminal;
@@ -328,7 +328,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   });
 
   test("mint a token", async () => {
-    await follow("deployment.md", {
+    await follow("deployment.md#mint-a-token", {
       NODE: "insecure-mc://localhost:4711",
       MC_CHAIN_ID: "example",
       TOKEN_ID: "1",

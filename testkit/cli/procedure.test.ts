@@ -4,19 +4,29 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Operator, readProcedure } from "./procedure.ts";
 
-test("a section has the inputs of its page's introduction", () => {
+test("a section has its subsections' steps, and the inputs that are declared before its end", () => {
   using directory = mkdtempDisposableSync(join(tmpdir(), "procedure-"));
   const page = [
     "# Page\n| Input | Value |\n|---|---|\n| `NAME` | Not `OTHER` |\n| `OLD`, `NEW` | Servers |\n",
     "## First\n```sh\nfirst\n```",
-    "## Second\n| Input | Value |\n|---|---|\n| `LATE` | Ignored |\n```sh\nsecond\n```",
+    "## Second\n| Input | Value |\n|---|---|\n| `OWN` | A file |\n```sh\n# comment\nsecond\n```",
+    "### Inner\n```sh\ninner\n```",
+    "## Last\n| Input | Value |\n|---|---|\n| `LATE` | Ignored |\n```sh\nlast\n```",
   ];
   writeFileSync(join(directory.path, "page.md"), page.join("\n"));
 
   expect(readProcedure("page.md#second", directory.path)).toEqual({
-    inputs: ["NAME", "OLD", "NEW"],
-    steps: [{ isServer: false, commands: "second\n" }],
+    inputs: ["NAME", "OLD", "NEW", "OWN"],
+    steps: [
+      { isServer: false, commands: "# comment\nsecond\n" },
+      { isServer: false, commands: "inner\n" },
+    ],
   });
+  expect(readProcedure("page.md#inner", directory.path)).toEqual({
+    inputs: ["NAME", "OLD", "NEW", "OWN"],
+    steps: [{ isServer: false, commands: "inner\n" }],
+  });
+  expect(() => readProcedure("page.md#comment", directory.path)).toThrow("no section #comment");
   expect(() => readProcedure("page.md#third", directory.path)).toThrow("no section #third");
 });
 

@@ -1,38 +1,58 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSteps, type Step, Terminal } from "./terminal.ts";
 
 export const MANUAL = join(import.meta.dirname, "../../docs/operators");
 
 export interface Procedure {
-  /** The variables in the `| Input | Value |` table before the page's first section. */
+  /** The variables in the page's `| Input | Value |` tables, up to the end of the procedure. */
   readonly inputs: readonly string[];
   readonly steps: readonly Step[];
 }
 
-/** Returns a page, or its `##` section at `anchor`. Throws if either does not exist. */
-function readText(file: string, anchor?: string): string {
-  const page = readFileSync(file, "utf8");
-  if (anchor === undefined) return page;
-  const section = page.split(/^(?=## )/m).find((text) => {
-    const title = /^#+ (.*)/.exec(text)?.[1]?.toLowerCase();
-    return title?.replace(/[^\w -]/g, "").replaceAll(" ", "-") === anchor;
-  });
-  if (section === undefined) throw new Error(`${file} has no section #${anchor}`);
-  return section;
+/** The sections of `deployment.md` that form the tutorial, in order. */
+const FIRST_HOUR = [
+  "bring-up-a-new-network",
+  "add-fog",
+  "send-and-receive-a-payment",
+  "on-separate-machines",
+  "troubleshooting",
+];
+
+/** Matches a heading, or a whole code block, so that a shell comment is not mistaken for a heading. */
+const HEADING_OR_CODE = /^ *```[\s\S]*?^ *```$|^(#+) (.*)/gm;
+
+function toAnchor(title: string): string {
+  return title
+    .toLowerCase()
+    .replace(/[^\w -]/g, "")
+    .replaceAll(" ", "-");
 }
 
-/** Reads a page of the operator manual, or the `##` section at `page.md#anchor`. Throws if it has no commands. */
+/** Returns a page, or its section at `anchor` with any subsections, and the text above it. Throws if either does not exist. */
+function readSection(file: string, anchor?: string): { above: string; text: string } {
+  const page = readFileSync(file, "utf8");
+  if (anchor === undefined) return { above: "", text: page };
+
+  const headings = [...page.matchAll(HEADING_OR_CODE)].flatMap(({ index, 1: marks, 2: title = "" }) =>
+    marks === undefined ? [] : [{ index, level: marks.length, anchor: toAnchor(title) }],
+  );
+  const start = headings.find((heading) => heading.anchor === anchor);
+  if (start === undefined) throw new Error(`${file} has no section #${anchor}`);
+  const end = headings.find(({ index, level }) => index > start.index && level <= start.level);
+  return { above: page.slice(0, start.index), text: page.slice(start.index, end?.index) };
+}
+
+/** Reads a page of the operator manual, or the section of any level at `page.md#anchor`. Throws if it has no commands. */
 export function readProcedure(link: string, manual = MANUAL): Procedure {
   const [path = "", anchor] = link.split("#");
-  const file = join(manual, path);
-  const steps = parseSteps(readText(file, anchor));
+  const { above, text } = readSection(join(manual, path), anchor);
+  const steps = parseSteps(text);
   if (steps.length === 0) throw new Error(`${link} has no commands`);
 
-  const [introduction = ""] = readText(file).split(/^## /m);
-  const table = /^\| Input \|.*\n(\|.*\n)+/m.exec(introduction)?.[0] ?? "";
-  const firstColumn = table.match(/^\|[^|]*/gm)?.join("") ?? "";
-  return { inputs: firstColumn.match(/(?<=`)\w+(?=`)/g) ?? [], steps };
+  const tables = `${above}${text}`.match(/^\| Input \| Value \|\n(\|.*\n)+/gm)?.join("") ?? "";
+  const firstColumn = tables.match(/^\|[^|]*/gm)?.join("") ?? "";
+  return { inputs: [...new Set(firstColumn.match(/(?<=`)\w+(?=`)/g))], steps };
 }
 
 /** Throws if the procedure's page does not declare all of `inputs`. The shell's `set -u` detects a missing one. */
@@ -47,10 +67,16 @@ export function sliceProcedure({ inputs, steps }: Procedure, start: number, end?
   return { inputs, steps: steps.slice(start, end) };
 }
 
-/** Returns the steps of a release's tutorial, or of one section. A numbered item that starts with a link includes the linked steps. */
-export function readFirstHour(manual = MANUAL, anchor?: string): Step[] {
-  return readText(join(manual, "deployment.md"), anchor)
-    .split(/^\d\. \[.*?\]\((.*?)\)/m)
+/** Returns the steps of the tutorial in a release's manual. */
+export function readFirstHour(manual = MANUAL): Step[] {
+  const page = join(manual, "first-hour.md");
+  if (!existsSync(page))
+    return FIRST_HOUR.flatMap((anchor) => readProcedure(`deployment.md#${anchor}`, manual).steps);
+
+  // Upgrade tests follow manuals in which the tutorial is a separate page. There, a numbered item that starts with a
+  // link includes the linked steps.
+  return readSection(page)
+    .text.split(/^\d\. \[.*?\]\((.*?)\)/m)
     .flatMap((part, index) => (index % 2 === 0 ? parseSteps(part) : readProcedure(part, manual).steps));
 }
 
