@@ -56,7 +56,8 @@ test.skipIf(chromiumPath === undefined)(
     const start = (line: string) => parts.use(startShell(line, { cwd, env }));
     // The build also type-checks the guides' examples against the installed package.
     mkdirSync(join(cwd, "guides"));
-    const examples = ["accept-payments", "client"].flatMap((page) => readExamples(page, "ts"));
+    // The exchange guide starts with a copy of examples/exchange, which has its own tests.
+    const examples = [...readExamples("accept-payments", "ts"), ...readExamples("exchange", "ts").slice(1)];
     for (const [i, code] of examples.entries()) writeFileSync(join(cwd, `guides/${i}.ts`), code);
     const built = await start("npm run setup && npm run build").ended;
     expect(built.status, built.out + built.err).toBe(0);

@@ -7,13 +7,22 @@ const EXCHANGE_GUIDE = "docs/wallet-service/exchange.md";
 /** Returns each guide with the examples' current code, keyed by its path. Throws if a guide has no block for a file. */
 export function buildGuides(root: string): ReadonlyMap<string, string> {
   const read = (path: string) => readFileSync(join(root, path), "utf8");
-  const exchange = replaceBlock(
-    EXCHANGE_GUIDE,
-    read(EXCHANGE_GUIDE),
-    "```ts\n",
-    read("examples/exchange/exchange.ts"),
-  );
+  const program = read("examples/exchange/exchange.ts");
+  const exchange = replaceSectionBlock(EXCHANGE_GUIDE, read(EXCHANGE_GUIDE), "The program", program);
   return new Map([[EXCHANGE_GUIDE, exchange]]);
+}
+
+/**
+ * Returns a page's text with `code` in the TypeScript block of the `##` section that has `title`.
+ *
+ * @throws Error if the page lacks that section, or unless the section has exactly one such block.
+ */
+export function replaceSectionBlock(page: string, text: string, title: string, code: string): string {
+  const sections = text.split(/^(?=## )/m);
+  const index = sections.findIndex((section) => section.startsWith(`## ${title}\n`));
+  const section = sections[index];
+  if (section === undefined) throw new Error(`${page}: expected a section with the title "${title}"`);
+  return sections.with(index, replaceBlock(page, section, "```ts\n", code)).join("");
 }
 
 /**
