@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -16,9 +16,10 @@ import { connectNetwork, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, expect, test } from "vitest";
 import { splitWords } from "../../apps/cli/src/commands/devnet/split-words.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
+import { findCodeBlocks, readSection } from "../../testkit/docs/programs.ts";
 
-const guide = readFileSync(new URL("../../docs/sdk/devnet.md", import.meta.url), "utf8");
-const findExample = (language: string) => guide.split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;
+const guide = readSection("docs/sdk/devnet.md", "Mining, snapshots and reverts");
+const findExample = (language: string) => findCodeBlocks(guide, language)[0]!;
 
 const root = mkdtempSync(join(tmpdir(), "devnet-controls-"));
 afterAll(() => rmSync(root, { recursive: true }));

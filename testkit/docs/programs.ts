@@ -46,15 +46,36 @@ const GUIDES = [
 
 /** The pages whose examples are independent programs. */
 const INDEPENDENT_PAGES = [
-  ...["browser", "ledger", "large-wallets", "offline-signing", "recover", "release", "testing"].map(
-    (name) => `docs/sdk/${name}.md`,
-  ),
+  ...["browser", "devnet", "release", "signers", "wallets"].map((name) => `docs/sdk/${name}.md`),
   ...["networks", "payments", "wallets"].map((name) => `docs/reference/${name}.md`),
 ];
 
+/** The sections whose examples cannot run with the others, by page. */
+const OMITTED_SECTIONS: Readonly<Record<string, string>> = {
+  // Its example restarts a network twice, so devnet-controls.long.test.ts runs it.
+  "docs/sdk/devnet.md": "Mining, snapshots and reverts",
+  // Its examples need Tor, and `useProxy` would redirect the requests of every later program.
+  "docs/sdk/release.md": "Proxies and Tor",
+};
+
+const readPage = (page: string) => readFileSync(join(root, page), "utf8");
+
+/** Returns a page's `##` section with its subsections. Throws if the page has no such heading. */
+export function readSection(page: string, heading: string): string {
+  const section = readPage(page)
+    .split(/^(?=## )/m)
+    .find((text) => text.startsWith(`## ${heading}\n`));
+  if (section === undefined) throw new Error(`${page} has no section "${heading}"`);
+  return section;
+}
+
 /** Returns a page's code blocks whose language matches a pattern, in order. */
 export function readCodeBlocks(page: string, language = "ts"): string[] {
-  const text = readFileSync(join(root, page), "utf8");
+  return findCodeBlocks(readPage(page), language);
+}
+
+/** Returns the code blocks of a Markdown text whose language matches a pattern, in order. */
+export function findCodeBlocks(text: string, language = "ts"): string[] {
   const blocks = text.matchAll(new RegExp(`\`\`\`(?:${language})\\n(.*?)\`\`\``, "gs"));
   return Array.from(blocks, ([, code = ""]) => code);
 }
@@ -86,7 +107,9 @@ function splitPage(page: string, promisesOutput = true): Program[] {
 }
 
 function requireExamples(page: string): string[] {
-  const examples = readCodeBlocks(page);
+  const heading = OMITTED_SECTIONS[page];
+  const omitted = heading === undefined ? "" : readSection(page, heading);
+  const examples = findCodeBlocks(readPage(page).replace(omitted, ""));
   if (examples.length === 0) throw new Error(`${page} has no TypeScript example`);
   return examples;
 }

@@ -1,4 +1,4 @@
-/** Compares a client's sync result with the payments. Every exception here is a row in docs/sdk/phone-sdks.md. */
+/** Compares a client's sync result with the payments. Every exception here is a row in docs/sdk/phone-sdks.md#known-bugs. */
 import type { AccountKey } from "@mobilecoin-ts/account";
 import type { BlockRange } from "@mobilecoin-ts/recovery";
 import type { Payment } from "./paying-chain.ts";

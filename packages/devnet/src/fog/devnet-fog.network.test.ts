@@ -92,26 +92,27 @@ test("apps and web pages can discover the network and get test funds", async () 
 
 test.each([
   {
-    page: "sdk/phone-sdks.md",
+    language: "swift",
     ports: `? ${NODE_PORTS.client} : ${DEFAULT_PORTS.fogReport}`,
     field: /(network|fog)\["(\w+)"\]/g,
     accountIndex: /accountIndex: (\d+)/,
   },
   {
-    page: "sdk/phone-sdks.md",
+    language: "java",
     ports: `ports ${DEFAULT_PORTS.app}, ${NODE_PORTS.client} and ${DEFAULT_PORTS.fogReport}`,
     field: /(network|fog)\.get\w+\("(\w+)"\)/g,
     accountIndex: /"art", (\d+)/,
   },
-])("the phone setup in $page has the devnet's ports, fields and account", async (setup) => {
-  const page = readFileSync(new URL(`../../../../docs/${setup.page}`, import.meta.url), "utf8");
+])("the phone setup in $language has the devnet's ports, fields and account", async (setup) => {
+  const page = readFileSync(new URL("../../../../docs/sdk/phone-sdks.md", import.meta.url), "utf8");
+  const program = page.split(`\`\`\`${setup.language}\n`)[1]!.split("```")[0]!;
   const gateway = `http://localhost:${DEFAULT_PORTS.app}`;
-  for (const text of [setup.ports, `${gateway}/network.json`, `${gateway}/faucet`])
-    expect(page).toContain(text);
+  for (const text of [setup.ports, `${gateway}/faucet`]) expect(page).toContain(text);
+  expect(program).toContain(`${gateway}/network.json`);
 
   const { nodes, services } = devnet.plan;
   const network = await (await fetch(`${services!.app}/network.json`)).json();
-  const paths = Array.from(page.matchAll(setup.field), ([, parent, name]) =>
+  const paths = Array.from(program.matchAll(setup.field), ([, parent, name]) =>
     parent === "fog" ? `fog.${name}` : `${name}`,
   );
   expect(new Set(paths)).toEqual(
@@ -123,14 +124,14 @@ test.each([
   expect(network.fog.report_url).toBe(formatFogUrl(services!.fogReport));
 
   const enclaves = new Set(
-    Array.from(page.matchAll(/trust\((?:network, )?"(.+?)"\)/g), ([, name]) => `${name}`),
+    Array.from(program.matchAll(/trust\((?:network, )?"(.+?)"\)/g), ([, name]) => `${name}`),
   );
   expect(enclaves).toEqual(new Set(Object.keys(network.trust)));
   for (const name of enclaves) expect(network.trust[name][0].MRENCLAVE).toMatch(/^[0-9a-f]{64}$/);
 
   const account = AccountKey.fromMnemonic(
     `${"abandon ".repeat(23)}art`,
-    Number(setup.accountIndex.exec(page)?.[1]),
+    Number(setup.accountIndex.exec(program)?.[1]),
     {
       reportUrl: network.fog.report_url,
       reportId: "",

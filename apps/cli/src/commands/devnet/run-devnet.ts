@@ -58,7 +58,7 @@ const DEFAULT_PHONE_PORT = 3101;
 const PHONE_SDK_NOTES = [
   "Use an SDK that was built for simulation (SGX_MODE=SW), because hardware builds need real SGX.",
   `Attestation also requires --simulation-root ${REFERENCE_ROOT}, which the devnet remembers for later runs.`,
-  "Use gRPC on Android, and on iOS an HttpRequester that restores the ports: see docs/sdk/phone-sdks.md.",
+  "Use gRPC on Android, and on iOS an HttpRequester that restores the ports: see docs/sdk/phone-sdks.md#connect-to-the-devnet.",
 ];
 
 /** Runs the network until the user stops it. */

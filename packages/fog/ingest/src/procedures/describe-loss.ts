@@ -23,7 +23,7 @@ export function describeEffects(ranges: readonly BlockRange[], blockCount = 0n):
   return lines;
 }
 
-/** Returns the lines that describe the irreversible part of a restore (docs/sdk/phone-sdks.md). */
+/** Returns the lines that describe the irreversible part of a restore (docs/sdk/phone-sdks.md#known-bugs). */
 export function describeLoss(
   { lostKeys, ranges, expiryWindow, isEmpty }: RestorePlan,
   blockCount: bigint,
