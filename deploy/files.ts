@@ -4,7 +4,7 @@ import { systemdFiles } from "./systemd.ts";
 /** Glob patterns that match only generated files. */
 export const GENERATED = ["deploy/systemd/*.{service,conf}", "deploy/monitoring/**/*.{yaml,json}"];
 
-/** Returns the contents of every generated file that does not need Helm, keyed by its path in the repository. */
+/** Returns the contents of every generated file, keyed by its path in the repository. */
 export function deploymentFiles(): ReadonlyMap<string, string> {
   const files = new Map([...systemdFiles()].map(([name, text]) => [`deploy/systemd/${name}`, text]));
   for (const [path, text] of monitoringFiles()) files.set(path, text);

@@ -2,16 +2,11 @@
 import { globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { hasHelm, RENDERED, renderedFiles } from "./chart.ts";
 import { deploymentFiles, GENERATED } from "./files.ts";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-const canRender = hasHelm();
-if (!canRender)
-  process.stderr.write("warning: deploy/kubernetes was not updated, because Helm 4 is not installed\n");
-const files = new Map([...deploymentFiles(), ...(canRender ? renderedFiles() : [])]);
-for (const old of globSync(canRender ? [...GENERATED, RENDERED] : GENERATED, { cwd: root }))
-  rmSync(join(root, old));
+const files = deploymentFiles();
+for (const old of globSync(GENERATED, { cwd: root })) rmSync(join(root, old));
 for (const [path, content] of files) {
   mkdirSync(dirname(join(root, path)), { recursive: true });
   writeFileSync(join(root, path), content);

@@ -2,6 +2,7 @@
 import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { onStopSignal } from "../packages/node/service/src/run/stop-signals.ts";
+import { listMissing } from "../scripts/test-run/requirements.ts";
 import { staticChecks } from "./deployment/kubernetes/static-checks.ts";
 import { LOGS, ROOT } from "./deployment/paths.ts";
 import { findPlaybookObstacle, runPlaybookScenario } from "./deployment/playbook/launch.ts";
@@ -11,8 +12,9 @@ import { missingPrerequisite, runInSandbox } from "./deployment/sandbox/launch.t
 const SCENARIOS = ["kubernetes", "systemd"];
 const USAGE = `usage: npm run -s simulate -- deployment [--only NAME] [--deploy DIRECTORY] [--package FILE] [--keep]
 
-Runs the containers of the Kubernetes manifests and the commands of the systemd units as local processes, in Linux
+Runs the containers of the rendered Helm chart and the commands of the systemd units as local processes, in Linux
 namespaces that have no outside network, and sends a Fog payment through each deployment. Logs go to ${LOGS}.
+The static and kubernetes parts require Helm 4.
   --only NAME         run one part: static, ${SCENARIOS.join(", ")} or playbook
   --deploy DIRECTORY  test this copy of the deploy directory
 
@@ -51,11 +53,15 @@ function print(line: string): void {
 }
 
 const launch = { deploy, print, signal: interrupted.signal };
-if (parts.includes("static")) for (const [name, run] of staticChecks(deploy)) await check(name, run, print);
+const [missingHelm] = listMissing(["Helm 4"]);
+if (parts.includes("static")) {
+  if (missingHelm !== undefined) print(resultLine("skipped", `static: ${missingHelm}`));
+  else for (const [name, run] of staticChecks(deploy)) await check(name, run, print);
+}
 // The scenarios run concurrently, because each one often waits for its servers.
 await Promise.all(
   SCENARIOS.filter((scenario) => parts.includes(scenario)).map(async (scenario) => {
-    const missing = missingPrerequisite();
+    const missing = missingPrerequisite() ?? (scenario === "kubernetes" ? missingHelm : undefined);
     if (missing === undefined) await runInSandbox(scenario, launch);
     else print(resultLine("skipped", `${scenario}: ${missing}`));
   }),

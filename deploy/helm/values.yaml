@@ -1,4 +1,4 @@
-# The defaults describe a practice network. Keys and passwords are not values: see docs/operators/kubernetes.md.
+# The defaults describe a practice network. Keys and passwords are not values: see docs/operators/kubernetes.md#configure.
 
 # The network name that servers and clients exchange to confirm that they are on the same chain.
 chainId: practice
@@ -8,7 +8,7 @@ imagePullSecrets: []
 # Either sgx or simulated. Simulated enclaves protect nothing, and public networks reject them.
 enclaves: simulated
 # If it is empty, a new installation uses the cluster's default class, and an existing one keeps its class. To change the
-# class or a `disk` size, see docs/operators/kubernetes.md.
+# class or a `disk` size, see docs/operators/kubernetes.md#resize-a-disk.
 storageClass: ""
 # Adds the Namespace to the output of `helm template`. For `helm install`, the namespace must already exist.
 renderNamespace: false
@@ -18,7 +18,7 @@ monitoringNamespace: monitoring
 shareMachines: false
 
 # The settings of every pod. The sections sgx, consensus, objectStore, postgres, fog, walletService, gateway and explorer
-# accept the same keys for their own pods: see docs/operators/kubernetes.md.
+# accept the same keys for their own pods: see docs/operators/kubernetes.md#node-pools-and-identities.
 nodeSelector: {}
 tolerations: []
 affinity: {}
@@ -94,7 +94,7 @@ fog:
   # before the capacity alert fires. A store requests one core for each of its `partitions` (--partitions).
   # At the default capacity, a view store needs 2 partitions to avoid stripes. See docs/operators/fog-configuration.md.
   # With two or more `storeReplicas` for each range, restarting a store is not an outage. Before you change this value in an
-  # existing installation, see docs/operators/kubernetes.md.
+  # existing installation, see docs/operators/kubernetes.md#add-replicas-to-an-installation.
   view: { routers: 2, storeReplicas: 1, capacity: 12582912, partitions: 1 }
   # You must add `obliviousOutputs` (--oblivious-outputs). With a number, each ledger router holds up to that many outputs in its
   # enclave, at about 700 bytes each, so that its machine does not learn ring members. With `off`, the machine sees them.

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { healthRoutes, startServer } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
-import { EXAMPLES } from "../../deploy/chart.ts";
+import { EXAMPLES, hasHelm } from "../../deploy/chart.ts";
 import { deploymentFiles, GENERATED } from "../../deploy/files.ts";
 import { ANSWERS, type SettingKind } from "../../deploy/reference/equivalents.ts";
 import { SERVERS } from "../../deploy/servers.ts";
@@ -18,7 +18,8 @@ const SETTINGS: Readonly<Record<SettingKind, Readonly<Record<string, readonly st
   readFileSync(join(root, "deploy/reference/settings.json"), "utf8"),
 );
 
-const examples = EXAMPLES.map((example) => readExample(join(root, "deploy"), example));
+const isHelmMissing = !hasHelm();
+const examples = isHelmMissing ? [] : EXAMPLES.map((example) => readExample(example));
 const helps = new Map<string, string>();
 
 /** Returns a command's help text with whitespace collapsed. Fails if the command does not exist. */
@@ -64,8 +65,12 @@ test("every setting in the reference's deployment files is documented once, and 
   expect(wrong).toEqual([]);
 });
 
-test("units and manifests use only existing commands, flags and variables", async () => {
+test("units use only existing commands", async () => {
   for (const { command } of SERVERS) await helpOf(command);
+});
+
+test("the chart uses only existing commands, flags and variables", async ({ skip }) => {
+  skip(isHelmMissing, "Helm 4 is not installed");
   const wrong = new Set<string>();
   for (const objects of examples) {
     for (const object of objects) {
@@ -87,7 +92,8 @@ test("units and manifests use only existing commands, flags and variables", asyn
   expect([...wrong]).toEqual([]);
 });
 
-test("the sizing page lists the resources that the chart derives", () => {
+test("the sizing page lists the resources that the chart derives", ({ skip }) => {
+  skip(isHelmMissing, "Helm 4 is not installed");
   const page = readFileSync(join(root, "docs/operators/README.md"), "utf8");
   const [simulated = [], sgx = []] = examples.map((objects) =>
     objects.flatMap((object) => {
@@ -102,7 +108,8 @@ test("the sizing page lists the resources that the chart derives", () => {
     const onSgx = sgx.find((container) => container.name === name)?.resources?.requests?.memory;
     return `| \`${name}\` | ${resources?.requests?.cpu} | ${resources?.requests?.memory} | ${onSgx} |`;
   });
-  expect(new Set(page.match(/^\| `.*/gm))).toEqual(new Set(rows));
+  const table = /^\| Container \|.*\n(\|.*\n)+/m.exec(page)?.[0];
+  expect(new Set(table?.match(/^\| `.*/gm))).toEqual(new Set(rows));
 });
 
 test("the container's health check queries the server", async () => {

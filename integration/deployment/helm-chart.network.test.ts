@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { globSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { viewProgram } from "@mobilecoin-ts/fog-view";
 import { beforeEach, expect, test } from "vitest";
 import { z } from "zod";
-import { hasHelm, RENDERED, renderChart, renderedFiles } from "../../deploy/chart.ts";
+import { hasHelm, renderChart } from "../../deploy/chart.ts";
 import { ofKind, readExample, templateOf } from "../../testkit/kubernetes/manifests.ts";
 import { isAllowed } from "../../testkit/kubernetes/network-policy.ts";
 import { containersOf, podTemplate } from "../../testkit/kubernetes/pod-schema.ts";
@@ -34,13 +34,6 @@ function render(values: object) {
   };
   return { specs, pod, server };
 }
-
-test("deploy/kubernetes is the chart's output (regenerate it with: npm run generate)", () => {
-  const files = renderedFiles();
-  expect(new Set(globSync(RENDERED, { cwd: root }))).toEqual(new Set(files.keys()));
-  const outdated = [...files].filter(([path, text]) => readFileSync(join(root, path), "utf8") !== text);
-  expect(outdated.map(([path]) => path)).toEqual([]);
-});
 
 test.each([
   [12_582_912, 1],
@@ -139,7 +132,7 @@ test("automatic failover is off by default, and on in the example", () => {
 });
 
 test("only ingest and the overseer get the admin token, which rendered files never contain", () => {
-  const objects = readExample(join(root, "deploy"), "simulated");
+  const objects = readExample("simulated");
   const holders = objects
     .flatMap((object) => templateOf(object) ?? [])
     .flatMap(containersOf)
@@ -241,7 +234,7 @@ test("Fog's host routes the path that iOS requests if its URL has a trailing sla
 });
 
 test("Fog's and the gateway's Ingresses limit held requests", () => {
-  const limited = ofKind(readExample(join(root, "deploy"), "simulated"), "Ingress").filter(({ metadata }) =>
+  const limited = ofKind(readExample("simulated"), "Ingress").filter(({ metadata }) =>
     /deny .*block_wait.*be_conn/.test(String(metadata.annotations["haproxy.org/backend-config-snippet"])),
   );
   expect(limited.map(({ metadata }) => metadata.name).sort()).toEqual(["fog", "gateway"]);
@@ -350,7 +343,7 @@ test.each([
 });
 
 test("Prometheus can discover and reach every sidecar that follows or publishes the chain", () => {
-  const objects = readExample(join(root, "deploy"), "simulated");
+  const objects = readExample("simulated");
   const sidecars = objects
     .flatMap((object) => templateOf(object) ?? [])
     .flatMap((pod) => containersOf(pod).map((container) => ({ ...container, labels: pod.metadata.labels })))

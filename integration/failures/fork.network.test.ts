@@ -2,7 +2,6 @@ import { cpSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs
 import { mkdtempDisposable } from "node:fs/promises";
 import { tmpdir, userInfo } from "node:os";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { createClient } from "@connectrpc/connect";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import {
@@ -22,13 +21,14 @@ import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { afterEach, expect, test, vi } from "vitest";
+import { hasHelm } from "../../deploy/chart.ts";
 import { Operator, readProcedure } from "../../testkit/cli/procedure.ts";
 import { installCommand } from "../../testkit/cli/terminal.ts";
+import { ofKind, readExample } from "../../testkit/kubernetes/manifests.ts";
 import { hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { prepareTransaction } from "../../testkit/network/prepare-transaction.ts";
 import { alertsOf, healthOf } from "./validator.ts";
 
-const root = fileURLToPath(new URL("../..", import.meta.url));
 const POLL = { interval: 250, timeout: 60_000 };
 
 afterEach(() => vi.unstubAllEnvs());
@@ -87,14 +87,15 @@ const readMetrics = async ({ adminPort }: NodePlan) =>
 
 /** Returns the health services that the chart's startup and liveness probes request from a node's client port. */
 function listRestartingProbes(): string[] {
-  const manifest = readFileSync(join(root, "deploy/kubernetes/simulated/2-consensus.yaml"), "utf8");
-  const probes = manifest.matchAll(
-    /(?:startup|liveness)Probe:\s+grpc:[\s{]+port: 3223[\s,]+(?:service: (\w+))?/g,
-  );
-  return [...new Set([...probes].map(([, service = ""]) => service))];
+  const probes = ofKind(readExample("simulated"), "StatefulSet")
+    .filter(({ spec }) => spec.template.metadata.labels.app === "consensus-node")
+    .flatMap(({ spec }) => spec.template.spec.containers)
+    .flatMap(({ startupProbe, livenessProbe }) => [startupProbe, livenessProbe]);
+  const services = probes.flatMap((probe) => (probe?.grpc?.port === 3223 ? [probe.grpc.service] : []));
+  return [...new Set(services)];
 }
 
-test.skipIf(!hasPromtool())(
+test.skipIf(!hasPromtool() || !hasHelm())(
   "a forked node stops serving and raises the fork alert, and rejoins after the runbook's repair",
   { timeout: 240_000 },
   async () => {

@@ -1,4 +1,3 @@
-import { hasHelm, RENDERED } from "../../deploy/chart.ts";
 import type { Generator } from "./run-generators.ts";
 
 /**
@@ -47,16 +46,12 @@ export const GENERATORS: readonly Generator[] = [
     files: [
       "deploy/systemd/*.{service,conf}",
       "deploy/monitoring/**/*.{yaml,json}",
-      RENDERED,
       "docs/operators/{alerts,fog-alerts}.md",
     ],
-    findOmission: () =>
-      hasHelm()
-        ? undefined
-        : "deploy/kubernetes, because Helm 4 is not on the PATH. If you changed deploy/helm, install Helm 4 and run this command again.",
   },
   { name: "reference", script: "scripts/reference/main.ts", files: ["docs/sdk/api/**/*.md"] },
   { name: "commands", script: "scripts/generate/write-commands-page.ts", files: ["docs/command-line.md"] },
+  { name: "bundle-size", script: "scripts/generate/write-bundle-size.ts", files: ["bench/README.md"] },
   { name: "landing", script: "scripts/generate/write-landing-page.ts", files: ["docs/README.md"] },
   { name: "audit-scope", script: "scripts/generate/write-audit-scope.ts", files: ["SECURITY.md"] },
 ];

@@ -4,17 +4,17 @@ import { join, matchesGlob } from "node:path";
 import { expect, test } from "vitest";
 import { deploymentFiles } from "../../deploy/files.ts";
 import { GENERATORS } from "./generators.ts";
-import { type Generator, runGenerators } from "./run-generators.ts";
+import { runGenerators } from "./run-generators.ts";
 
 const root = join(import.meta.dirname, "../..");
 
 /** Runs one generator per script, in a directory that has `old.txt`. Returns the report without its durations. */
-function run(scripts: Record<string, string>, options: Pick<Generator, "findOmission"> = {}) {
+function run(scripts: Record<string, string>) {
   using directory = mkdtempDisposableSync(join(tmpdir(), "generate-"));
   writeFileSync(join(directory.path, "old.txt"), "old");
   const generators = Object.entries(scripts).map(([name, code]) => {
     writeFileSync(join(directory.path, `${name}.mjs`), `import fs from "node:fs";\n${code}`);
-    return { name, script: `${name}.mjs`, files: ["*.txt"], ...options };
+    return { name, script: `${name}.mjs`, files: ["*.txt"] };
   });
   let report = "";
   const hasSucceeded = runGenerators(directory.path, generators, (text) => {
@@ -55,14 +55,6 @@ test("a failure is reported with its output, and the other generators still run"
       "Not updated: *.txt, because broken failed. See its error above.",
     ],
   });
-});
-
-test("the report ends with the files that need a missing program", () => {
-  const { hasSucceeded, lines } = run(
-    { chart: "" },
-    { findOmission: () => "a.yaml, because Helm is missing." },
-  );
-  expect([hasSucceeded, lines.at(-1)]).toEqual([true, "Not updated: a.yaml, because Helm is missing."]);
 });
 
 test.each(GENERATORS)("$name has a script and files, and none is a release fixture", ({ script, files }) => {

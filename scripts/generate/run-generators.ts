@@ -9,44 +9,34 @@ export interface Generator {
   readonly script: string;
   /** Glob patterns that match the files that the script writes, relative to the root. */
   readonly files: readonly string[];
-  /** Returns the files that the script skips on this machine and the reason, or undefined if it skips none. */
-  readonly findOmission?: () => string | undefined;
 }
 
-/**
- * Runs the generators in order, and continues after a failure. Returns whether all of them succeeded. A missing program
- * is reported, but is not a failure, because most changes do not affect the files that need it.
- */
+/** Runs the generators in order, and continues after a failure. Returns whether all of them succeeded. */
 export function runGenerators(
   root: string,
   generators: readonly Generator[],
   write: (text: string) => void,
 ): boolean {
   const omissions: string[] = [];
-  let hasSucceeded = true;
   let changeCount = 0;
-  for (const [index, { name, script, files, findOmission }] of generators.entries()) {
+  for (const [index, { name, script, files }] of generators.entries()) {
     write(`[${index + 1}/${generators.length}] ${name} ... `);
     const start = performance.now();
     const before = readFiles(root, files);
     const failure = runScript(root, script);
     const changes = listChanges(before, readFiles(root, files));
-    const omission =
-      failure === undefined
-        ? findOmission?.()
-        : `${files.join(", ")}, because ${name} failed. See its error above.`;
     const outcome = changes.length > 0 ? "updated" : "unchanged";
     write(
       `${failure === undefined ? outcome : "FAILED"} (${Math.round((performance.now() - start) / 1000)} s)\n`,
     );
     for (const line of [...changes, ...(failure?.split("\n") ?? [])]) write(`      ${line}\n`);
-    if (omission !== undefined) omissions.push(omission);
-    hasSucceeded &&= failure === undefined;
+    if (failure !== undefined)
+      omissions.push(`${files.join(", ")}, because ${name} failed. See its error above.`);
     changeCount += changes.length;
   }
   write(`Changed ${changeCount} ${changeCount === 1 ? "file" : "files"}.\n`);
   for (const omission of omissions) write(`Not updated: ${omission}\n`);
-  return hasSucceeded;
+  return omissions.length === 0;
 }
 
 /** Returns the script's output if it fails, and otherwise undefined. */

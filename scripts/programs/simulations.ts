@@ -186,8 +186,8 @@ export const SIMULATIONS: Catalog = {
     },
     deployment: {
       entry: "simulations/deployment-test.ts",
-      summary: "the Kubernetes manifests, systemd units and Fog playbook, in Linux namespaces",
-      needs: ["PostgreSQL", "HAProxy", "OpenSSL", "iproute2", "curl", "user namespaces"],
+      summary: "the rendered Helm chart, systemd units and Fog playbook, in Linux namespaces",
+      needs: ["Helm 4", "PostgreSQL", "HAProxy", "OpenSSL", "iproute2", "curl", "user namespaces"],
       tiers: {
         // On a busy machine, a restarted server can time out on its first request to the object store, and exit.
         nightly: { minutes: 5, queue: "alone", runs: [""] },

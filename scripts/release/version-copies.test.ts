@@ -16,7 +16,7 @@ test.each([
   ["deploy/container/Containerfile", `mobilecoin-ts-${NEXT}.tgz`],
   ["deploy/helm/Chart.yaml", `version: ${NEXT}\nappVersion: ${NEXT}\n`],
   ["deploy/helm/values.yaml", `mobilecoin-ts:${NEXT}\n`],
-  ["deploy/kubernetes/sgx/3-fog.yaml", `mobilecoin-ts:${NEXT}-sgx\n`],
+  ["deploy/helm/examples/sgx.yaml", `mobilecoin-ts:${NEXT}-sgx\n`],
 ])("a version change updates %s", (path, text) => {
   expect(changes.get(normalize(path))).toContain(text);
 });

@@ -19,7 +19,7 @@ const LOCATIONS = [
       "docs/**/*.md",
       "examples/*/package.json",
       "deploy/container/Containerfile*",
-      "deploy/{helm,kubernetes,shop}/**/*.yaml",
+      "deploy/{helm,shop}/**/*.yaml",
     ],
     prefix: /\bmobilecoin-ts(?:-client)?[-:]/,
   },

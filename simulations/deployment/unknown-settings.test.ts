@@ -6,12 +6,48 @@ import { readManifests } from "../../testkit/kubernetes/manifests.ts";
 import { ROOT } from "./paths.ts";
 import { readUnit } from "./systemd/unit.ts";
 
-/** Returns the path of a copy of a deployment file in which `added` precedes the first occurrence of `before`. */
-function edited(file: string, before: string, added: string): string {
+/** A workload that has each place where the tests add a field. */
+const JOB = `apiVersion: batch/v1
+kind: Job
+metadata:
+  name: migrations
+  annotations: { argocd.argoproj.io/hook: Sync, argocd.argoproj.io/hook-delete-policy: BeforeHookCreation }
+spec:
+  backoffLimit: 10
+  ttlSecondsAfterFinished: 600
+  template:
+    metadata:
+      labels: { app: migrations }
+    spec:
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        runAsNonRoot: true
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 10001
+        runAsUser: 10001
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+        - name: migrations
+          image: mobilecoin-ts
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL] }
+          envFrom:
+            - secretRef: { name: recovery-database }
+      volumes:
+        - name: tmp
+          emptyDir: {}
+`;
+
+/** Returns the path of a file with `text`, in which `added` precedes the first occurrence of `before`. */
+function edited(text: string, before: string, added: string): string {
   const directory = mkdtempSync(join(tmpdir(), "deployment-file-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const copy = join(directory, "copy");
-  writeFileSync(copy, readFileSync(join(ROOT, "deploy", file), "utf8").replace(before, added + before));
+  writeFileSync(copy, text.replace(before, added + before));
   return copy;
 }
 
@@ -21,12 +57,12 @@ test.each([
   ["            readOnlyRootFilesystem:", "            privileged: true\n", "privileged"],
   ["          emptyDir:", "          hostPath: { path: / }\n", "volumes"],
 ])("a manifest is rejected if it has an unknown field before %j", (before, added, reported) => {
-  const file = "kubernetes/simulated/2-migrations.yaml";
-  expect(readManifests(edited(file, before, ""))).toHaveLength(1);
-  expect(() => readManifests(edited(file, before, added))).toThrow(reported);
+  expect(readManifests(edited(JOB, before, ""))).toHaveLength(1);
+  expect(() => readManifests(edited(JOB, before, added))).toThrow(reported);
 });
 
 test("a unit is rejected if it has an unknown directive", () => {
-  const file = edited("systemd/mobilecoin-fog-view@.service", "ExecStart=", "PrivateNetwork=yes\n");
+  const unit = readFileSync(join(ROOT, "deploy/systemd/mobilecoin-fog-view@.service"), "utf8");
+  const file = edited(unit, "ExecStart=", "PrivateNetwork=yes\n");
   expect(() => readUnit(file, "fog")).toThrow("PrivateNetwork=yes");
 });

@@ -3,6 +3,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { z } from "zod";
+import { CHART, writeExample } from "../../deploy/chart.ts";
 import { labels, named, notApplied, type PodTemplate, podTemplate, selector } from "./pod-schema.ts";
 
 const keepAnnotations = z.strictObject({
@@ -141,9 +142,17 @@ export function readManifests(file: string): Manifest[] {
   });
 }
 
-/** Returns all objects of one of the chart's rendered examples, from the `deploy` directory. */
-export function readExample(deploy: string, example: string): Manifest[] {
-  return globSync(join(deploy, "kubernetes", example, "*.yaml")).flatMap(readManifests);
+/** Returns the objects in the YAML files of a directory and its subdirectories, in the order of their paths. */
+export function readManifestDirectory(directory: string): Manifest[] {
+  return globSync("**/*.yaml", { cwd: directory })
+    .sort()
+    .flatMap((file) => readManifests(join(directory, file)));
+}
+
+/** Renders one of the chart's examples into a temporary directory, and returns its objects. Requires Helm 4. */
+export function readExample(example: string, chart = CHART): Manifest[] {
+  using directory = writeExample(example, chart);
+  return readManifestDirectory(directory.path);
 }
 
 export function ofKind<Kind extends Manifest["kind"]>(

@@ -1,4 +1,4 @@
-# A network on SGX hardware with every workload. deploy/kubernetes/sgx is rendered from these values.
+# A network on SGX hardware with every workload.
 chainId: example
 image: registry.example.com/mobilecoin-ts:0.12.0-sgx
 enclaves: sgx

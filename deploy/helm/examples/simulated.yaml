@@ -1,4 +1,4 @@
-# A practice network with every workload. deploy/kubernetes/simulated is rendered from these values.
+# A practice network with every workload.
 fog:
   shards: [0-4000000, 4000000-]
   view:

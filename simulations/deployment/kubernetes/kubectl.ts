@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { basename, join, relative } from "node:path";
+import { basename, join } from "node:path";
 import { parseArgs } from "node:util";
-import { readManifests } from "../../../testkit/kubernetes/manifests.ts";
+import { readManifestDirectory } from "../../../testkit/kubernetes/manifests.ts";
 import type { Cluster } from "./cluster.ts";
 
 const OPTIONS = {
@@ -25,7 +25,7 @@ const OPTIONS = {
  */
 export async function kubectl(cluster: Cluster, directory: string, args: readonly string[]): Promise<string> {
   const { values, positionals } = parseArgs({ args: [...args], options: OPTIONS, allowPositionals: true });
-  const { sandbox, storage } = cluster.kubelet;
+  const { storage } = cluster.kubelet;
   const is = (command: string) => `${positionals.join(" ")} `.startsWith(`${command} `);
   const name = positionals.at(-1) ?? "";
   const entries = (files = values["from-file"] ?? []) =>
@@ -39,7 +39,7 @@ export async function kubectl(cluster: Cluster, directory: string, args: readonl
       .pod((positionals[1] ?? "").replace(/^deployment\/(.*)/, "$1-0"))
       .exec(positionals.slice(2));
   if (is("apply") && values.filename !== undefined) {
-    await cluster.apply(readManifests(join(sandbox.deploy, relative("deploy", values.filename))));
+    await cluster.apply(readManifestDirectory(join(directory, values.filename)));
   } else if (is("create secret generic")) storage.create("secret", name, entries());
   else if (is("create secret tls"))
     storage.create("secret", name, entries([`tls.crt=${values.cert}`, `tls.key=${values.key}`]));

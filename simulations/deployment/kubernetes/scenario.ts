@@ -1,6 +1,6 @@
 import { deepEqual } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
 import { INGRESS_NAMESPACE } from "../../../testkit/kubernetes/network-policy.ts";
@@ -11,14 +11,15 @@ import { Payments } from "../payment.ts";
 import { Operator } from "../sandbox/operator.ts";
 import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
 import { Cluster } from "./cluster.ts";
+import { helm } from "./helm.ts";
 import { checkExplorer, checkOverseer, checkWalletService, readGatewayNetwork } from "./http-checks.ts";
 import { kubectl } from "./kubectl.ts";
 import { Storage } from "./storage.ts";
 
-/** The capacities of Fog's oblivious maps. Only these values differ from the manifests, which need over 20 GB. */
+/** The capacities of Fog's oblivious maps. Only these values differ from the example, which needs over 20 GB. */
 const CAPACITIES = ["MC_OMAP_CAPACITY", "MC_OBLIVIOUS_OUTPUTS", "MC_USER_CAPACITY"];
 
-/** Deploys the `simulated` manifests as the manual describes, uses the network, and then disturbs it. */
+/** Deploys the chart's `simulated` example as the manual describes, uses the network, and then disturbs it. */
 export function* kubernetesScenario(sandbox: Sandbox): Checks {
   const directory = sandbox.newDirectory();
   const authority = createWildcardCertificate(directory);
@@ -40,8 +41,15 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
     "the Containerfile builds an image",
     () => images.set("mobilecoin-ts", mobilecoinImage(sandbox, authority)),
   ];
-  const tool = { name: "kubectl", run: (args: readonly string[]) => kubectl(cluster, directory, args) };
-  const operator = new Operator(sandbox, { image: image("mobilecoin-ts"), tool, directory });
+  copyFileSync(join(sandbox.deploy, "helm/examples/simulated.yaml"), join(directory, "my-values.yaml"));
+  const operator = new Operator(sandbox, {
+    image: image("mobilecoin-ts"),
+    tools: {
+      helm: (args) => helm(sandbox.deploy, directory, args),
+      kubectl: (args) => kubectl(cluster, directory, args),
+    },
+    directory,
+  });
   yield [
     "the manual creates the network's files",
     () => Promise.all([operator.createNetworkFiles(), precompile(sandbox, image("mobilecoin-ts"))]),
@@ -49,7 +57,7 @@ export function* kubernetesScenario(sandbox: Sandbox): Checks {
   yield [
     "the manual starts every pod and job",
     async () => {
-      for (const section of ["configure", "install-without-helm", "activate-fog"])
+      for (const section of ["configure", "without-a-helm-release", "activate-fog"])
         await operator.follow(`kubernetes.md#${section}`);
     },
   ];

@@ -90,11 +90,15 @@ const POD_RULES: Readonly<Record<string, PodRule>> = {
 
 /** Returns the checks that need no running pods. They cover every example, including the one for SGX hardware. */
 export function* staticChecks(deploy: string): Checks {
-  const examples = () =>
-    EXAMPLES.map((example) => ({
+  let rendered: readonly { example: string; objects: Manifest[] }[] | undefined;
+  // The first check renders the chart, so that an error in it is reported as a failed check.
+  const examples = () => {
+    rendered ??= EXAMPLES.map((example) => ({
       example,
-      objects: readExample(deploy, example),
+      objects: readExample(example, join(deploy, "helm")),
     }));
+    return rendered;
+  };
   for (const [title, rule] of Object.entries(POD_RULES)) {
     const problems = () =>
       examples().flatMap(({ example, objects }) =>

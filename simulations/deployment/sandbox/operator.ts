@@ -11,8 +11,8 @@ import type { Sandbox } from "./sandbox.ts";
 export interface OperatorOptions {
   /** The image that provides the `mobilecoin` command. */
   readonly image: Image;
-  /** A shell command that this process implements, such as `kubectl`. `run` returns the command's output. */
-  readonly tool: { readonly name: string; run(args: readonly string[]): Promise<string> };
+  /** The shell commands that this process implements, such as `kubectl`, by name. Each returns the command's output. */
+  readonly tools: Readonly<Record<string, (args: readonly string[]) => Promise<string>>>;
   /** The working directory, in which `deploy` leads to the deployment files. */
   readonly directory: string;
   readonly mounts?: readonly Mount[];
@@ -23,18 +23,20 @@ export class Operator {
   readonly #sandbox: Sandbox;
   readonly #shell: Omit<ContainerOptions, "command">;
 
-  constructor(sandbox: Sandbox, { image, tool, directory, mounts = [] }: OperatorOptions) {
+  constructor(sandbox: Sandbox, { image, tools, directory, mounts = [] }: OperatorOptions) {
     this.#sandbox = sandbox;
     const sockets = sandbox.newDirectory();
-    createServer(async (request, response) => {
-      const args = (await text(request)).split("\0").slice(0, -1);
-      const output = await tool.run(args).catch((error: unknown) => {
-        sandbox.fail(new Error(`${tool.name} ${args.join(" ")}: ${reasonOf(error)}`));
-      });
-      if (output !== undefined) response.end(output);
-    }).listen(join(sockets, "socket"));
-    const relay = `printf '%s\\0' "$@" | curl -sS --unix-socket /run/tool/socket --data-binary @- http://localhost/`;
-    writeFileSync(join(sockets, tool.name), `#!/bin/bash\n${relay}\n`, { mode: 0o755 });
+    for (const [name, run] of Object.entries(tools)) {
+      createServer(async (request, response) => {
+        const args = (await text(request)).split("\0").slice(0, -1);
+        const output = await run(args).catch((error: unknown) => {
+          sandbox.fail(new Error(`${name} ${args.join(" ")}: ${reasonOf(error)}`));
+        });
+        if (output !== undefined) response.end(output);
+      }).listen(join(sockets, `${name}.socket`));
+      const relay = `printf '%s\\0' "$@" | curl -sS --unix-socket /run/tool/${name}.socket --data-binary @- http://localhost/`;
+      writeFileSync(join(sockets, name), `#!/bin/bash\n${relay}\n`, { mode: 0o755 });
+    }
 
     mkdirSync(join(directory, "deploy"));
     this.#shell = {

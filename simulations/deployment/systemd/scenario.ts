@@ -25,7 +25,7 @@ export function* systemdScenario(sandbox: Sandbox): Checks {
   const machine = new Machine(sandbox, image);
   const operator = new Operator(sandbox, {
     image,
-    tool: { name: "systemctl", run: (args) => machine.systemctl(args) },
+    tools: { systemctl: (args) => machine.systemctl(args) },
     directory,
     mounts: machine.mounts,
   });
@@ -33,7 +33,13 @@ export function* systemdScenario(sandbox: Sandbox): Checks {
     "the manual creates the network's files",
     () => Promise.all([operator.createNetworkFiles(), precompile(sandbox, image), startDatabase(sandbox)]),
   ];
-  yield ["the manual starts the node's units", () => operator.follow("deployment.md#start-a-node")];
+  yield [
+    "the manual starts the node's units",
+    async () => {
+      for (const section of ["describe-the-node", "generate-the-configuration", "start-a-node"])
+        await operator.follow(`deployment.md#${section}`);
+    },
+  ];
   yield [
     "the manual starts a Fog host",
     async () => {
