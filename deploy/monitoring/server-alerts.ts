@@ -75,7 +75,7 @@ export const serverAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "{{ $labels.job }} {{ $labels.instance }} is failing {{ $value | humanizePercentage }} of requests",
-      todo: "The dashboard shows each failure's method and status. `UNAVAILABLE` means that the server is starting or behind. The cause of `INTERNAL` is in the [log](alerts.md#all-servers-1), or in the output of an ingest command.",
+      todo: "The dashboard shows each failure's method and status. `UNAVAILABLE` means that the server is starting or behind. The cause of `INTERNAL` is in the [log](alerts.md#messages-of-all-servers), or in the output of an ingest command.",
       example: {
         'fog_view_router_grpc_num_status_code{instance="v",method="m",status_code="0-OK"}': "0+10x30",
         'fog_view_router_grpc_num_status_code{instance="v",method="m",status_code="13-INTERNAL"}': "0+10x30",

@@ -7,23 +7,23 @@ import { DIFFERENCES } from "../../apps/cli/src/reference/differences.ts";
 import { REFERENCE_PROGRAMS } from "../../apps/cli/src/reference/programs.ts";
 import { programs, rowsOf } from "../../apps/cli/src/reference/testing/flag-rows.ts";
 import { buildSettingsSection } from "../../deploy/reference/page.ts";
+import { replaceGeneratedPart } from "./generated-part.ts";
 
 export const FLAGS_PAGE = fileURLToPath(new URL("../../docs/operators/migration.md", import.meta.url));
-const MARKER = "<!-- The rest of this page is generated. To update it, run: npm run generate -->";
 
-/** Returns the page's handwritten introduction, followed by the current tables. Throws if the page has no marker. */
+/** Returns the migration page with the current tables. Throws if the page lacks their markers. */
 export function buildFlagsPage(): string {
-  const [introduction, tables] = readFileSync(FLAGS_PAGE, "utf8").split(MARKER);
-  if (tables === undefined)
-    throw new Error(`expected this line before the tables in ${FLAGS_PAGE}: ${MARKER}`);
+  const page = readFileSync(FLAGS_PAGE, "utf8");
+  return replaceGeneratedPart(FLAGS_PAGE, page, "list of differences", formatTables().trimEnd());
+}
+
+function formatTables(): string {
   const { listed = [], tabulated = [] } = Object.groupBy(
     programs.map(({ program }) => program),
     (program) =>
       REFERENCE_PROGRAMS[program]?.command === program && !(program in DIFFERENCES) ? "listed" : "tabulated",
   );
-  return `${introduction}${MARKER}
-
-## Programs
+  return `### Programs
 
 These programs are \`mobilecoin\` commands with the same name: ${listed.map(code).join(", ")}.
 
@@ -31,7 +31,7 @@ These programs are \`mobilecoin\` commands with the same name: ${listed.map(code
 |---|---|---|
 ${tabulated.map(formatProgram).join("\n")}
 
-## Options
+### Options
 
 | Option | Variable | Note |
 |---|---|---|
