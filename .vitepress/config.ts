@@ -2,7 +2,6 @@
 import { defineConfigWithTheme } from "vitepress";
 import { escapeVueSyntax, githubSlug, renderDiagrams, rewriteLinks } from "./markdown.ts";
 import { LANDING_PAGE, PAGES, sitePath } from "./pages.ts";
-import { writeRedirects } from "./redirects.ts";
 import { SEARCH_OPTIONS } from "./search.ts";
 import { SIDEBARS } from "./sidebar.ts";
 import type { ThemeConfig } from "./theme/navigation.ts";
@@ -23,7 +22,6 @@ export default defineConfigWithTheme<ThemeConfig>({
     if (page.filePath === LANDING_PAGE) page.frontmatter.layout = "home";
     if (page.filePath.startsWith("docs/sdk/api/")) page.frontmatter.pageClass = "api-reference";
   },
-  buildEnd: ({ outDir }) => writeRedirects(outDir),
   markdown: {
     theme: { light: "github-light-default", dark: "github-dark-default" },
     // GitHub treats `{…}` as text, not as attributes.

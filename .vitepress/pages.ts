@@ -1,6 +1,5 @@
 import { globSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { ENTRY_POINTS } from "../scripts/reference/pages.ts";
 
 export const root = fileURLToPath(new URL("..", import.meta.url));
 
@@ -11,9 +10,6 @@ export const PAGES = globSync(
 )
   .map((page) => page.replaceAll("\\", "/"))
   .sort();
-
-/** The API reference's indexes by entry point. They are not listed or searched. */
-export const UNLISTED_PAGES = ENTRY_POINTS.map(({ path }) => `docs/sdk/api/${path}`);
 
 /** The page that the site shows at its root. */
 export const LANDING_PAGE = "docs/README.md";

@@ -10,18 +10,14 @@ export interface Section {
   readonly entries: readonly (string | readonly [page: string, label: string] | Section)[];
 }
 
-/** Returns the entries for pages of the API reference. The suffix tells them apart from guides with the same title. */
-function listApiPages(
-  pages: readonly { readonly path: string; readonly title: string }[],
-  suffix = " (API)",
-) {
-  return pages.map(({ path, title }) => [`docs/sdk/api/${path}`, title + suffix] as const);
+function listApiPages(pages: readonly { readonly path: string }[]): string[] {
+  return pages.map(({ path }) => `docs/sdk/api/${path}`);
 }
 
 /**
- * The entries of the top navigation, each with its sidebar. An entry leads to its first page. A page that is not named
- * here appears under the first pattern that matches it, and the last pattern matches every page. A page's default label
- * is its heading.
+ * The entries of the top navigation, one for each kind of reader, each with its sidebar. An entry leads to its first page.
+ * A page that is not named here appears under the first pattern that matches it, and the last pattern matches every page.
+ * A page's default label is its heading.
  */
 export const SECTIONS: readonly Section[] = [
   {
@@ -30,8 +26,10 @@ export const SECTIONS: readonly Section[] = [
       ["README.md", "Getting started"],
       "docs/overview.md",
       "docs/glossary.md",
-      "examples/README.md",
-      "examples/**",
+      "SECURITY.md",
+      "docs/fog-privacy.md",
+      "docs/install.md",
+      { title: "Examples", isOpen: true, entries: ["examples/README.md", "examples/**"] },
     ],
   },
   {
@@ -49,35 +47,21 @@ export const SECTIONS: readonly Section[] = [
           "docs/sdk/chat.md",
           "docs/sdk/bot.md",
           "docs/sdk/gifts.md",
-          "docs/sdk/testing.md",
+          "docs/sdk/wallets.md",
+          "docs/sdk/signers.md",
+          "docs/sdk/*.md",
+          "docs/sdk/devnet.md",
           "docs/sdk/release.md",
         ],
       },
       {
-        title: "API reference",
-        isOpen: true,
-        entries: [
-          ...listApiPages(TASKS.pages),
-          "docs/sdk/api/errors.md",
-          { title: "Platform APIs", entries: listApiPages(PLATFORMS.pages) },
-          { title: "Low-level API", entries: listApiPages(LOW_LEVEL.pages, "") },
-        ],
-      },
-      {
         title: "Platforms",
-        entries: [
-          "docs/sdk/browser.md",
-          "docs/sdk/react-native.md",
-          "docs/sdk/android.md",
-          "docs/reference/mobile-sdks.md",
-          "docs/sdk/large-wallets.md",
-        ],
+        isOpen: true,
+        entries: ["docs/sdk/browser.md", "docs/sdk/react-native.md", "docs/sdk/phone-sdks.md"],
       },
-      { title: "Keys and recovery", entries: ["docs/sdk/*.md"] },
       {
         title: "Rules and guarantees",
         entries: [
-          "docs/reference/entry-points.md",
           "docs/reference/payments.md",
           "docs/reference/amounts.md",
           "docs/reference/wallets.md",
@@ -86,131 +70,72 @@ export const SECTIONS: readonly Section[] = [
           "docs/reference/hooks.md",
           "docs/reference/networks.md",
           "docs/reference/react-native.md",
-          "docs/reference/ledger-device.md",
+          "docs/reference/*.md",
+          "packages/devnet/README.md",
         ],
       },
       {
-        title: "Devnet",
-        entries: [["packages/devnet/README.md", "Devnet and test kit"], "docs/reference/devnet.md"],
+        title: "API reference",
+        isOpen: true,
+        entries: [
+          "docs/sdk/api/README.md",
+          ...listApiPages(TASKS.pages),
+          "docs/sdk/api/errors.md",
+          { title: "Platform APIs", entries: listApiPages(PLATFORMS.pages) },
+          { title: "Low-level API", entries: listApiPages(LOW_LEVEL.pages) },
+        ],
       },
     ],
   },
   {
     title: "Accept payments",
     entries: [
-      "docs/wallet-service/accept-payments.md",
       {
-        title: "Guides",
+        title: "Take orders",
         isOpen: true,
         entries: [
+          "docs/wallet-service/accept-payments.md",
           "docs/wallet-service/shop.md",
-          "docs/wallet-service/exchange.md",
-          ["docs/wallet-service/client.md", "TypeScript client"],
           "docs/wallet-service/invoices.md",
+        ],
+      },
+      {
+        title: "Hold customer funds",
+        isOpen: true,
+        entries: [
+          "docs/wallet-service/exchange.md",
           "docs/wallet-service/deposits.md",
           "docs/wallet-service/withdrawals.md",
           "docs/wallet-service/access.md",
+        ],
+      },
+      {
+        title: "Run the service",
+        isOpen: true,
+        entries: [
+          "docs/wallet-service/operate.md",
+          "docs/wallet-service/backup.md",
+          "docs/wallet-service/migration.md",
           "docs/wallet-service/*.md",
         ],
       },
       { title: "API reference", isOpen: true, entries: listApiPages(SERVICE.pages) },
-      {
-        title: "Run the service",
-        entries: [
-          "docs/operators/wallet-service.md",
-          "docs/wallet-service/backup.md",
-          "docs/wallet-service/standby.md",
-          "docs/wallet-service/verified-blocks.md",
-          "docs/wallet-service/migration.md",
-        ],
-      },
-      {
-        title: "Rules and guarantees",
-        entries: [
-          "docs/reference/wallet-service.md",
-          "docs/reference/invoices.md",
-          "docs/reference/deposits.md",
-          "docs/reference/withdrawals.md",
-          "docs/reference/cancellations.md",
-          "docs/reference/restores.md",
-          "docs/wallet-service/compatibility.md",
-        ],
-      },
     ],
   },
   {
     title: "Wallets",
-    entries: [
-      "docs/web-wallet.md",
-      ["apps/cli/README.md", "Command line"],
-      "docs/payouts.md",
-      "docs/proxy.md",
-      "docs/reference/web-wallet.md",
-      "docs/reference/cli.md",
-    ],
-  },
-  {
-    title: "Operate",
-    entries: [
-      ["docs/operators/README.md", "Operator manual"],
-      {
-        title: "Overview",
-        isOpen: true,
-        entries: [
-          "docs/operators/consensus.md",
-          "docs/operators/archives.md",
-          "docs/operators/platforms.md",
-          "docs/operators/sizing.md",
-          "docs/operators/helm-chart.md",
-          "docs/operators/flags.md",
-        ],
-      },
-      {
-        title: "Setup",
-        entries: [
-          "docs/operators/first-hour.md",
-          "docs/operators/deployment.md",
-          "docs/operators/migration.md",
-          "docs/operators/systemd.md",
-          "docs/operators/kubernetes.md",
-          "docs/operators/sgx.md",
-          "docs/operators/monitoring.md",
-          "docs/operators/gateway.md",
-          ["docs/operators/explorer.md", "Explorer"],
-        ],
-      },
-      {
-        title: "Routine",
-        entries: [
-          "docs/operators/maintenance.md",
-          "docs/operators/tasks/mint.md",
-          "docs/operators/tasks/09-upgrade-enclave.md",
-          "docs/operators/tasks/10-update-microcode.md",
-          "docs/operators/kubernetes-upgrades.md",
-          "docs/operators/drills.md",
-        ],
-      },
-      { title: "Emergency", entries: ["docs/operators/restarts.md"] },
-      {
-        title: "Errors and alerts",
-        entries: ["docs/operators/alerts.md", "docs/operators/messages.md", "docs/operators/doctor.md"],
-      },
-      "docs/operators/**",
-    ],
+    entries: ["docs/web-wallet.md", "docs/command-line.md", "docs/payouts.md"],
   },
   {
     title: "Fog",
     entries: [
-      ["docs/operators/fog-manual.md", "About this manual"],
       {
         title: "Overview",
         isOpen: true,
         entries: [
           "docs/operators/fog.md",
-          "docs/operators/fog-sizing.md",
           "docs/operators/fog-configuration.md",
           "docs/operators/postgresql.md",
-          ["docs/operators/phone-sdks.md", "Android and iOS SDKs"],
         ],
       },
       {
@@ -219,65 +144,62 @@ export const SECTIONS: readonly Section[] = [
         entries: [
           "docs/operators/fog-quick-start.md",
           "docs/operators/fog-go-live.md",
-          "docs/operators/fog-backup.md",
-          "docs/operators/load-balancing.md",
           "docs/operators/fog-maintenance.md",
           "docs/operators/fog-recovery.md",
-          {
-            title: "Large sites",
-            entries: [
-              "docs/operators/deployment-fog.md",
-              "docs/operators/tasks/02-certificates.md",
-              "docs/operators/tasks/08-scale.md",
-            ],
-          },
+          "docs/operators/deployment-fog.md",
+          "docs/operators/fog-*.md",
         ],
       },
-      {
-        title: "Errors and alerts",
-        entries: ["docs/operators/fog-alerts.md", "docs/operators/fog-messages.md"],
-      },
+      { title: "Errors and alerts", isOpen: true, entries: ["docs/operators/fog-alerts.md"] },
     ],
   },
   {
-    title: "Reference",
+    title: "Operate",
     entries: [
-      ["docs/sdk/api/README.md", "API by task and resource"],
+      "docs/operators/README.md",
       {
-        title: "Security and privacy",
-        entries: ["SECURITY.md", "docs/fog-privacy.md", "docs/reference/fee-privacy.md"],
-      },
-      {
-        title: "Releases",
-        entries: [
-          "CHANGELOG.md",
-          "docs/upgrading.md",
-          "docs/upgrading-older.md",
-          "docs/releases.md",
-          "docs/stored-data.md",
-        ],
-      },
-      {
-        title: "Protocol",
-        entries: [
-          ["docs/protocol/README.md", "Conventions and versions"],
-          "docs/protocol/**/*.md",
-          "docs/reference/ledger-formats.md",
-        ],
-      },
-      "docs/{reference,sdk/api}/**",
-      "bench/**",
-    ],
-  },
-  {
-    title: "Contribute",
-    entries: [
-      "CONTRIBUTING.md",
-      {
-        title: "Internals",
+        title: "Deploy",
         isOpen: true,
         entries: [
-          ["docs/internals/README.md", "Index"],
+          "docs/operators/deployment.md",
+          "docs/operators/kubernetes.md",
+          "docs/operators/sgx.md",
+          "docs/operators/migration.md",
+        ],
+      },
+      {
+        title: "Maintain",
+        isOpen: true,
+        entries: [
+          "docs/operators/consensus.md",
+          "docs/operators/restarts.md",
+          "docs/operators/archives.md",
+          "docs/operators/gateway.md",
+        ],
+      },
+      {
+        title: "Diagnose",
+        isOpen: true,
+        entries: ["docs/operators/monitoring.md", "docs/operators/alerts.md"],
+      },
+      "docs/operators/**",
+    ],
+  },
+  {
+    title: "Upgrade",
+    entries: ["docs/upgrading.md", "docs/releases.md", "docs/stored-data.md", "CHANGELOG.md"],
+  },
+  {
+    title: "Internals",
+    entries: [
+      "docs/internals/README.md",
+      "CONTRIBUTING.md",
+      "bench/**",
+      { title: "Protocol", isOpen: true, entries: ["docs/protocol/README.md", "docs/protocol/**/*.md"] },
+      {
+        title: "Design and testing",
+        isOpen: true,
+        entries: [
           "docs/internals/architecture.md",
           ["docs/internals/rules.md", "Validation rules"],
           "docs/internals/*.md",
@@ -313,6 +235,7 @@ export const SECTIONS: readonly Section[] = [
               ["apps/explorer/README.md", "Explorer"],
               ["apps/tour/README.md", "Devnet tour"],
               ["apps/ui/README.md", "Shared UI"],
+              ["apps/cli/README.md", "Command line"],
               "apps/**",
             ],
           },

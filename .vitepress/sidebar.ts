@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join, matchesGlob } from "node:path";
 import type { DefaultTheme } from "vitepress";
-import { LANDING_PAGE, PAGES, root, sitePath, UNLISTED_PAGES } from "./pages.ts";
+import { LANDING_PAGE, PAGES, root, sitePath } from "./pages.ts";
 import { SECTIONS, type Section } from "./sections.ts";
 import type { Sidebar } from "./theme/navigation.ts";
 
@@ -13,11 +13,12 @@ function listPatterns({ entries }: Section): string[] {
   });
 }
 
-const PATTERNS = SECTIONS.flatMap(listPatterns);
+/** The pages and patterns that the sidebars name. */
+export const PATTERNS = SECTIONS.flatMap(listPatterns);
 
 /** The pages that each entry lists. An entry that names a page takes precedence over any pattern. */
 const PAGES_BY_PATTERN = Map.groupBy(
-  PAGES.filter((page) => page !== LANDING_PAGE && !UNLISTED_PAGES.includes(page)),
+  PAGES.filter((page) => page !== LANDING_PAGE),
   (page) => (PATTERNS.includes(page) ? page : PATTERNS.find((pattern) => matchesGlob(page, pattern))),
 );
 

@@ -1,6 +1,7 @@
 import { type Theme, useData } from "vitepress";
 import DefaultTheme from "vitepress/theme-without-fonts";
 import { defineComponent, h, onMounted, ref, watch } from "vue";
+import { buildDiagramOptions, MIN_SCALE, readDiagramWidth } from "./diagram-style.ts";
 import { addNavigation } from "./navigation.ts";
 import "./theme.css";
 import "./landing.css";
@@ -15,11 +16,18 @@ const MermaidDiagram = defineComponent({
     const svg = ref("");
     async function draw(): Promise<void> {
       const { default: mermaid } = await import("mermaid");
-      mermaid.initialize({ startOnLoad: false, theme: isDark.value ? "dark" : "neutral" });
+      mermaid.initialize(buildDiagramOptions(isDark.value));
       svg.value = (await mermaid.render(`diagram-${diagramCount++}`, decodeURIComponent(props.source))).svg;
     }
     onMounted(() => watch([isDark, () => props.source], draw, { immediate: true }));
-    return () => h("div", { class: "diagram", innerHTML: svg.value });
+    return () =>
+      // Safari scrolls an element with the keyboard only if it can take the focus.
+      h("div", { class: "diagram", tabindex: 0, role: "group", "aria-label": "Diagram" }, [
+        h("div", {
+          style: { minWidth: `${readDiagramWidth(svg.value) * MIN_SCALE}px` },
+          innerHTML: svg.value,
+        }),
+      ]);
   },
 });
 

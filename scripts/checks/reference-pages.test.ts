@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { githubSlug } from "../../.vitepress/markdown.ts";
 import { root } from "../../.vitepress/pages.ts";
-import { PAGES } from "../reference/pages.ts";
+import { ENTRY_POINTS, PAGES } from "../reference/pages.ts";
 import { EVERYDAY_CALLS } from "../reference/tasks.ts";
 import { reportUndescribed } from "../reference/undescribed.ts";
 
@@ -22,6 +22,16 @@ test.each(EVERYDAY_CALLS)(
     expect(example).toContain('from "@mobilecoin-ts/client');
   },
 );
+
+test("every public name of the documented entry points has a section", () => {
+  const headings = new Set(PAGES.flatMap(({ path }) => listHeadings(read(path))));
+  const list = readFileSync(join(root, "integration/public-names.txt"), "utf8");
+  const names = ENTRY_POINTS.flatMap(
+    ({ name }) => list.match(new RegExp(`(?<=^${name}: (?:type )?)\\w+$`, "gm")) ?? [],
+  );
+  expect(names).toContain("openWallet");
+  expect(names.filter((name) => !headings.has(name) && !headings.has(`${name}()`))).toEqual([]);
+});
 
 test("a field without a description is reported once, with its location", () => {
   const described = { name: "id", description: "The invoice's id.", location: "invoice.ts:3" };

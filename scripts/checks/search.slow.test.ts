@@ -6,27 +6,22 @@ import MiniSearch from "minisearch";
 import { createMarkdownRenderer } from "vitepress";
 import { beforeAll, expect, test } from "vitest";
 import config from "../../.vitepress/config.ts";
-import { PAGES, root, sitePath, UNLISTED_PAGES } from "../../.vitepress/pages.ts";
-import { SEARCH_OPTIONS } from "../../.vitepress/search.ts";
-
-interface Section {
-  readonly id: string;
-  readonly title: string;
-  readonly titles: readonly string[];
-  readonly text: string;
-}
+import { PAGES, root, sitePath } from "../../.vitepress/pages.ts";
+import { type IndexedSection, SEARCH_OPTIONS } from "../../.vitepress/search.ts";
 
 const GUIDE = /^\/(docs\/sdk\/[\w-]+\.html|packages\/wallet\/sdk\/)#/;
 
 /** Returns options whose functions are rebuilt from their source, as they are in the browser. */
 function copyToBrowser<Options extends object>(options: Options): Options {
-  const entries = Object.entries(options).map(([key, value]) => [key, runInNewContext(`(${value})`)]);
+  const entries = Object.entries(options).map(([key, value]) => [
+    key,
+    typeof value === "function" ? runInNewContext(`(${value})`) : value,
+  ]);
   return { ...options, ...Object.fromEntries(entries) };
 }
 
 // VitePress does not export its indexer. The defaults here and `splitSections` follow it.
-const index = new MiniSearch<Section>({
-  fields: ["title", "titles", "text"],
+const index = new MiniSearch<IndexedSection>({
   storeFields: ["title", "titles"],
   searchOptions: {
     boost: { title: 4, text: 2, titles: 1 },
@@ -34,14 +29,14 @@ const index = new MiniSearch<Section>({
   },
   ...copyToBrowser(SEARCH_OPTIONS.miniSearch.options),
 });
-const sections: Section[] = [];
+const sections: IndexedSection[] = [];
 
 const buildUrl = (page: string) =>
   `/${sitePath(page)
     .replace(/(^|\/)index\.md$/, "$1")
     .replace(/\.md$/, ".html")}`;
 
-function splitSections(url: string, html: string): Section[] {
+function splitSections(url: string, html: string): IndexedSection[] {
   const removeTags = (text: string) => text.replace(/<[^>]*>/g, "");
   const parents: string[] = [];
   const matches = html.matchAll(
@@ -61,11 +56,7 @@ beforeAll(async () => {
   const md = await createMarkdownRenderer(root, { ...config.markdown, highlight: () => "" });
   for (const page of PAGES) {
     const path = join(root, page);
-    const html = SEARCH_OPTIONS._render(
-      readFileSync(path, "utf8"),
-      { path, relativePath: page, cleanUrls: false },
-      md,
-    );
+    const html = md.render(readFileSync(path, "utf8"), { path, relativePath: page, cleanUrls: false });
     sections.push(...splitSections(buildUrl(page), html));
   }
   index.addAll(sections);
@@ -117,8 +108,19 @@ test("every compound name in the API reference finds its entry first", () => {
   expect(missed).toEqual([]);
 });
 
-test("the indexes by entry point are not searched", () => {
-  const urls = UNLISTED_PAGES.map(buildUrl);
-  expect(urls).toContain("/docs/sdk/api/client.html");
-  expect(sections.filter(({ id }) => urls.some((url) => id.startsWith(url)))).toEqual([]);
+test("every page's title finds that page first, in any case", () => {
+  const missed = PAGES.flatMap((page) => {
+    const title = /^# (.+)$/m.exec(readFileSync(join(root, page), "utf8"))?.[1]?.replaceAll("`", "") ?? "";
+    return [title, ` ${title.toLowerCase()} `].flatMap((query) => {
+      const [first] = index.search(query);
+      return first?.id.startsWith(`${buildUrl(page)}#`) ? [] : [`${page}: "${query}" finds ${first?.id}`];
+    });
+  });
+  expect(missed).toEqual([]);
+}, 120_000);
+
+test("an API page's title finds it without the suffix, after a guide with that title", () => {
+  expect(index.search("Open a wallet")[0]?.title).toBe("Open a wallet (API)");
+  const titles = index.search("Send payments").map(({ title }) => title);
+  expect(titles.slice(0, 2)).toEqual(["Send payments", "Send payments (API)"]);
 });

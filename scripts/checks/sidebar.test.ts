@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { LANDING_PAGE, PAGES, sitePath, UNLISTED_PAGES } from "../../.vitepress/pages.ts";
-import { SIDEBARS } from "../../.vitepress/sidebar.ts";
+import { LANDING_PAGE, PAGES, sitePath } from "../../.vitepress/pages.ts";
+import { PATTERNS, SIDEBARS } from "../../.vitepress/sidebar.ts";
 import { addNavigation, listLinks } from "../../.vitepress/theme/navigation.ts";
 
 const { nav, sidebar } = addNavigation({ sidebars: SIDEBARS });
-const LISTED_PAGES = PAGES.filter((page) => page !== LANDING_PAGE && !UNLISTED_PAGES.includes(page));
+const LISTED_PAGES = PAGES.filter((page) => page !== LANDING_PAGE);
 
 const buildLink = (page: string) => `/${sitePath(page).replace(/(index)?\.md$/, "")}`;
 
@@ -14,9 +14,18 @@ function listActiveEntries(page: string): string[] {
     .map(({ text }) => text);
 }
 
-test("every page is in exactly one sidebar, except the landing page and the indexes by entry point", () => {
+test("every page is in exactly one sidebar, except the landing page", () => {
   const listed = SIDEBARS.flatMap(({ items }) => listLinks(items));
   expect(listed.sort()).toEqual(LISTED_PAGES.map(buildLink).sort());
+});
+
+test("every page that a sidebar names exists", () => {
+  expect(PATTERNS.filter((entry) => !entry.includes("*") && !PAGES.includes(entry))).toEqual([]);
+});
+
+test("the Fog manual has three parts", () => {
+  const parts = SIDEBARS.find(({ text }) => text === "Fog")?.items.map(({ text }) => text);
+  expect(parts).toEqual(["Overview", "Tasks", "Errors and alerts"]);
 });
 
 test("every page shows the sidebar that lists it, and highlights only that sidebar's entry", () => {
@@ -29,9 +38,14 @@ test("every page shows the sidebar that lists it, and highlights only that sideb
 
 test.each([
   ["packages/wallet/sdk/README.md", "Build an app"],
-  ["packages/fog/view/README.md", "Contribute"],
-  ["docs/internals/adr/0002-curve-kernel.md", "Contribute"],
+  ["packages/fog/view/README.md", "Internals"],
+  ["docs/internals/adr/0002-curve-kernel.md", "Internals"],
   ["docs/operators/fog-recovery.md", "Fog"],
+  ["docs/install.md", "Start"],
+  ["docs/wallet-service/operate.md", "Accept payments"],
+  ["docs/command-line.md", "Wallets"],
+  ["docs/operators/kubernetes.md", "Operate"],
+  ["docs/stored-data.md", "Upgrade"],
 ])("%s belongs to %s", (page, entry) => {
   expect(listActiveEntries(page)).toEqual([entry]);
 });

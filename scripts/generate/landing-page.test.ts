@@ -7,7 +7,7 @@ import { buildLandingPage } from "./landing-page.ts";
 const landing = readFileSync(join(root, LANDING_PAGE), "utf8");
 const readme = readFileSync(join(root, "README.md"), "utf8");
 
-test("the landing page shows the README's current choices, picture and example", () => {
+test("the landing page shows the README's current summary, choices, picture and example", () => {
   expect(landing, `${LANDING_PAGE} is out of date; run: npm run generate`).toBe(
     buildLandingPage(landing, readme),
   );
@@ -21,9 +21,12 @@ test("a copied link keeps its target", () => {
   );
 });
 
-test.each(["| I want to", "tour.png", "```js"])("a README without %s is rejected", (part) => {
-  expect(() => buildLandingPage(landing, readme.replace(part, ""))).toThrow("README.md: expected");
-});
+test.each(["| I want to", "tour.png", "```js", "This program forgets"])(
+  "a README without %s is rejected",
+  (part) => {
+    expect(() => buildLandingPage(landing, readme.replace(part, ""))).toThrow("README.md: expected");
+  },
+);
 
 test("a landing page without a part's marker is rejected", () => {
   const damaged = landing.replace("End of the generated picture", "");

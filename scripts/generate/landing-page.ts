@@ -1,17 +1,25 @@
-/** Copies the README's choices, picture and payment example into the site's landing page. */
+/** Copies the README's summary, choices, picture and payment example into the site's landing page. */
 import { posix } from "node:path";
 import { LANDING_PAGE } from "../../.vitepress/pages.ts";
 import { replaceGeneratedPart } from "./generated-part.ts";
 
 /** Returns the landing page's text with the README's current parts. @throws Error if either page lacks a part. */
 export function buildLandingPage(landing: string, readme: string): string {
+  const summary = findInReadme(readme, /(?<=^# .*\n\n)(?:.+\n)+/, "a paragraph after the title");
   const choices = findInReadme(readme, /(?<=^\| I want to \|.*\n.*\n)(?:\|.*\n)+/m, 'the table "I want to"');
   const picture = findInReadme(readme, /!\[.*?\]\(docs\/images\/tour\.png\)/, "the image tour.png");
   const example = findInReadme(readme, /^```js\n[\s\S]*?^```$/m, "a js code block");
+  const note = findInReadme(readme, /^This program forgets[^.]*\.[\s\S]*?\.(?=\s)/m, "the example's limits");
 
   // The site shows a list as columns, and stacks it on a phone.
   const list = choices.replace(/^\| (.+?) \| (.+) \|$/gm, "- $1\n\n  $2\n").trim();
-  return Object.entries({ list: relink(list), picture: relink(picture), example }).reduce(
+  const parts = {
+    summary: relink(summary.trim()),
+    list: relink(list),
+    picture: relink(picture),
+    example: `${example}\n\n${relink(note)}`,
+  };
+  return Object.entries(parts).reduce(
     (text, [part, content]) => replaceGeneratedPart(LANDING_PAGE, text, part, content),
     landing,
   );

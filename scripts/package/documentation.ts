@@ -14,15 +14,12 @@ const README = "README.md";
 /** The pages for app developers, who may have only the client package. */
 const CLIENT_PAGES = [
   "docs/{reference,sdk,wallet-service}/*.md",
-  "docs/sdk/api/{errors,tasks/*,service/*}.md",
+  "docs/sdk/api/{README,errors,tasks/*,service/*}.md",
   "packages/wallet/sdk/README.md",
 ];
 
 /** The pages among them that describe only the full package or the operation of a server. */
-const FULL_PACKAGE_PAGES = [
-  "docs/reference/{cli,ledger-formats,wallet-service,web-wallet}.md",
-  "docs/wallet-service/{backup,compatibility,hardware-wallets,migration,shop,standby}.md",
-];
+const FULL_PACKAGE_PAGES = ["docs/wallet-service/{backup,migration,operate,shop}.md"];
 
 /** Matches code, which must stay unchanged, or a relative link or image. A link's label may be an image. */
 const CODE_OR_LINK =

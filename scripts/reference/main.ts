@@ -5,10 +5,10 @@
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
+import { formatContents } from "./contents-page.ts";
 import { formatErrorPage } from "./error-page.ts";
 import { findGaps } from "./gaps.ts";
-import { formatContents, formatIndex } from "./index-pages.ts";
-import { ENTRY_POINTS, PAGES } from "./pages.ts";
+import { PAGES } from "./pages.ts";
 import { root } from "./program.ts";
 import type { ShownTables } from "./sections.ts";
 import { formatTaskPage } from "./task-page.ts";
@@ -20,7 +20,6 @@ const shown: ShownTables = [];
 const wanted = new Map([
   ["README.md", `${formatContents()}\n`],
   ["errors.md", `${formatErrorPage()}\n`],
-  ...ENTRY_POINTS.map((entry) => [entry.path, `${formatIndex(entry)}\n`] as const),
   ...PAGES.map((page) => [page.path, `${formatTaskPage(page, shown)}\n`] as const),
 ]);
 const existing = new Map(

@@ -67,11 +67,11 @@ export const CALLS: readonly Call[] = [...new Set(EXPORTS.flatMap(({ calls }) =>
 export function findExport(name: string, entry: EntryPoint | undefined): Export | undefined {
   const named = EXPORTS.filter((one) => one.name === name);
   // The hooks take a worker's wallet, and return its types.
-  if (entry?.path === "client-react.md")
+  if (entry?.name === "client/react")
     return named.findLast(({ isInClient, page }) => isInClient && !page.startsWith("service/"));
   const own = named.find(({ entries }) => entry !== undefined && entries.includes(entry));
   // The service's types share names such as `Balance` with unrelated types of the wallet.
-  const isService = entry?.path === "client-service.md";
+  const isService = entry?.name === "client/service";
   return own ?? named.find(({ kind, page }) => kind === "class" || page.startsWith("service/") === isService);
 }
 

@@ -51,11 +51,15 @@ const SERVICE_PAGES = [
 ] as const satisfies readonly ReferencePage[];
 
 const LOW_LEVEL_PAGES = [
-  { path: "tasks/low-level.md", title: "Low-level building blocks", guide: "install.md" },
+  {
+    path: "tasks/low-level.md",
+    title: "Low-level building blocks",
+    guide: "install.md#entry-points-of-the-full-package",
+  },
   { path: "tasks/low-level-network.md", title: "Low-level network access", guide: "reference/networks.md" },
 ] as const satisfies readonly ReferencePage[];
 
-/** The groups of pages that document names. `errors.md` and the entry points' indexes link to them. */
+/** The groups of pages that document names. `README.md` and `errors.md` link to them. */
 export const PAGE_GROUPS = [
   { title: "Wallets", pages: TASK_PAGES },
   { title: "Platforms", pages: PLATFORM_PAGES },
@@ -68,8 +72,8 @@ export type PagePath = (typeof PAGE_GROUPS)[number]["pages"][number]["path"];
 export const PAGES: readonly ReferencePage[] = PAGE_GROUPS.flatMap<ReferencePage>(({ pages }) => pages);
 
 export interface EntryPoint {
-  /** The path in `docs/sdk/api` of the index of the entry point's names. */
-  readonly path: string;
+  /** The subpath in the full package, such as `client/react`. */
+  readonly name: string;
   /** The specifier that an app imports. */
   readonly title: string;
   /** The entry point's path in the repository. */
@@ -99,7 +103,7 @@ export const ENTRY_POINTS: readonly EntryPoint[] = (
     ["account", "entries/account.ts", "Keys, mnemonics, addresses and printable codes"],
   ] as const
 ).map(([name, source, contents]) => ({
-  path: `${name.replace("/", "-")}.md`,
+  name,
   title: `${name.startsWith("client") ? "@" : ""}mobilecoin-ts/${name}`,
   source,
   contents,

@@ -18,18 +18,18 @@ export interface ExportedName extends ModuleExport {
   readonly isImportable: boolean;
 }
 
-/** The unexported types that exports refer to by name: the entry point's index, the type's source, and its name. */
+/** The unexported types that exports refer to by name: the entry point's name, the type's source, and its name. */
 const REFERENCED_TYPES = [
-  ["client.md", "base/runtime/src/coded-error.ts", "ErrorData"],
-  ["client.md", "base/curve/src/random.ts", "RandomBytes"],
-  ["client.md", "wallet/sdk/src/payments/journal/state.ts", "VoidReason"],
-  ["client-service.md", "base/runtime/src/coded-error.ts", "ErrorData"],
-  ["client-service.md", "wallet/client/src/service/api-types.ts", "Amount"],
-  ["client-service.md", "wallet/client/src/service/api-types.ts", "Coverage"],
-  ["client-service.md", "wallet/client/src/service/responses.ts", "JsonObject"],
-  ["client-service.md", "wallet/client/src/service/client-types.ts", "FeedEvents"],
-  ["client-service.md", "wallet/client/src/service/verify-webhook.ts", "Message"],
-  ["client-service.md", "wallet/client/src/service/webhook-request.ts", "NodeRequest"],
+  ["client", "base/runtime/src/coded-error.ts", "ErrorData"],
+  ["client", "base/curve/src/random.ts", "RandomBytes"],
+  ["client", "wallet/sdk/src/payments/journal/state.ts", "VoidReason"],
+  ["client/service", "base/runtime/src/coded-error.ts", "ErrorData"],
+  ["client/service", "wallet/client/src/service/api-types.ts", "Amount"],
+  ["client/service", "wallet/client/src/service/api-types.ts", "Coverage"],
+  ["client/service", "wallet/client/src/service/responses.ts", "JsonObject"],
+  ["client/service", "wallet/client/src/service/client-types.ts", "FeedEvents"],
+  ["client/service", "wallet/client/src/service/verify-webhook.ts", "Message"],
+  ["client/service", "wallet/client/src/service/webhook-request.ts", "NodeRequest"],
 ] as const;
 
 /** The exports of every entry point, starting with those of the client package. */
@@ -39,7 +39,7 @@ export const EXPORTED_NAMES: readonly ExportedName[] = ENTRY_POINTS.flatMap((ent
 ]);
 
 function listReferencedTypes(entry: EntryPoint): readonly ExportedName[] {
-  return REFERENCED_TYPES.filter(([path]) => path === entry.path).map(([, source, name]) => {
+  return REFERENCED_TYPES.filter(([owner]) => owner === entry.name).map(([, source, name]) => {
     const declaration = program
       .getSourceFile(join(root, "packages", source))
       ?.statements.filter((node) => ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node))

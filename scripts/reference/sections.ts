@@ -3,7 +3,7 @@ import type { Signature } from "./calls.ts";
 import { type Docstring, findTags, splitFirstSentence } from "./docstrings.ts";
 import type { Field } from "./fields.ts";
 import { type Context, findTypes, linkSection, linkText, linkType } from "./links.ts";
-import { formatCode, formatLink, formatTable, joinParagraphs } from "./markdown.ts";
+import { formatCode, formatTable, joinParagraphs } from "./markdown.ts";
 import { type Call, EXPORTS, type Export, findExport } from "./model.ts";
 
 /** The field tables that the reference has shown so far. Later sections link to them instead of repeating them. */
@@ -69,14 +69,10 @@ function formatIntroduction(docstring: Docstring, origin: string, context: Conte
 }
 
 /** Returns the sentence that says where a name is imported from. */
-function formatImport({ entries, isInClient, isImportable, page }: Export): string {
+function formatImport({ entries, isInClient, isImportable }: Export): string {
   if (!isImportable) return "Other types refer to this type, but you cannot import it by name.";
   const shown = isInClient ? entries.filter(({ title }) => title.startsWith("@")) : entries;
-  const [main, ...others] = shown;
-  if (main === undefined) return "";
-  const links = others.map(({ title, path }) => formatLink(`\`${title.replace(/.*\//, "/")}\``, page, path));
-  const subpaths = links.length === 0 ? "" : `, or from ${links.join(" or ")}`;
-  return `Import from ${formatLink(`\`${main.title}\``, page, main.path)}${subpaths}.`;
+  return `Import from ${shown.map(({ title }) => `\`${title}\``).join(" or ")}.`;
 }
 
 function formatOrigin({ owner, page, member }: Call): string {

@@ -38,7 +38,8 @@ export function formatTaskPage({ path, title, guide }: ReferencePage, shown: Sho
   const contents = main.map((call) => linkSection(path, call, `${call.name}()`));
 
   return joinParagraphs(
-    `# ${title}`,
+    // The suffix distinguishes the page from a guide with the same title.
+    `# ${title} (API)`,
     guide === undefined
       ? ""
       : `For an introduction, see ${formatLink("the guide", path, `../../${guide}`)}. A name that ends with \`?\` is optional.`,

@@ -19,6 +19,8 @@ const EXAMPLE_SOURCES = "examples/**/*.{ts,tsx,js,mjs}";
 const CODE = /```[jt]sx?\n([\s\S]*?)```|```[\s\S]*?```|`([^`\n]+)`/g;
 /** Matches an identifier that is not a member or a part of a path or a flag. */
 const IDENTIFIER = /(?<![\w./-])[A-Za-z_]\w*/g;
+/** Matches the heading of an export's section in the API reference. */
+const API_HEADING = /(?<=^<a id="[\w-]+"><\/a>\n\n#+ )\w+/gm;
 const IMPORT = /\bimport (?:type )?\{([^}]*)\} from "(@?mobilecoin-ts(?:\/[^"]+)?)"/g;
 
 export interface DocumentedImport {
@@ -27,9 +29,9 @@ export interface DocumentedImport {
   readonly name: string;
 }
 
-/** Returns the text of each user page and example source, by path. The migration guides are omitted, because they show removed names. */
+/** Returns the text of each user page and example source, by path. The upgrade guide is omitted, because it shows removed names. */
 export function readUserDocs(root: string): ReadonlyMap<string, string> {
-  const exclude = ["**/node_modules", "docs/upgrading*.md", "docs/sdk/migrate-chat.md"];
+  const exclude = ["**/node_modules", "docs/upgrading.md"];
   const paths = globSync([...USER_PAGES, EXAMPLE_SOURCES], { cwd: root, exclude });
   return new Map(paths.map((path) => [path, readFileSync(join(root, path), "utf8")]));
 }
@@ -44,11 +46,14 @@ export function listImports(documents: ReadonlyMap<string, string>): DocumentedI
   );
 }
 
-/** Returns the names that the documents import, and the identifiers in the pages' code. */
+/** Returns the names that the documents import, the identifiers in the pages' code, and the API reference's entries. */
 export function listShownNames(documents: ReadonlyMap<string, string>): Set<string> {
   const code = [...documents]
     .filter(([path]) => path.endsWith(".md"))
     .flatMap(([, text]) => Array.from(text.matchAll(CODE), ([, block, span]) => block ?? span ?? ""));
   const imported = listImports(documents).map(({ name }) => name);
-  return new Set([...imported, ...code.flatMap((text) => text.match(IDENTIFIER) ?? [])]);
+  const entries = [...documents]
+    .filter(([path]) => path.replaceAll("\\", "/").startsWith("docs/sdk/api/"))
+    .flatMap(([, text]) => text.match(API_HEADING) ?? []);
+  return new Set([...imported, ...entries, ...code.flatMap((text) => text.match(IDENTIFIER) ?? [])]);
 }
