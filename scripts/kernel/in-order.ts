@@ -4,6 +4,7 @@ import binaryen from "assemblyscript/binaryen";
  * Removes the markers that fix a kernel's evaluation order. The optimizer moves single-use values to their point of
  * use, which increases register pressure, but it never moves code across a call to an unknown function. Kernels
  * therefore wrap values in `compiler.inOrder`, an identity function, and this removes those calls after optimization.
+ * Without the markers, spilled registers cost a field multiplication a fifth of its speed.
  */
 export function removeOrderMarkers(code: Uint8Array): Uint8Array {
   const marked = binaryen.readBinary(code);

@@ -1,6 +1,9 @@
 import { concat, utf8 } from "@mobilecoin-ts/crypto";
 
-/** Encoders for the DER values that certificates and revocation lists use (X.690). */
+/**
+ * Encoders for the DER values that certificates and revocation lists use (X.690). A development root needs only about a
+ * dozen certificates, which does not justify a dependency on a certificate library.
+ */
 export const der = {
   sequence: (...members: readonly Uint8Array[]) => element(0x30, concat(...members)),
   set: (...members: readonly Uint8Array[]) => element(0x31, concat(...members)),
