@@ -17,7 +17,7 @@ export function isGeneratedConfig(content: Uint8Array): boolean {
   const { threshold, members } = config.trustedValidatorSet;
   return (
     text === `${formatLightClientConfig(config)}\n` &&
-    // Earlier releases required the signatures of all nodes.
+    // A file that an earlier release generated requires the signatures of all nodes, and is not a manual edit.
     [defaultQuorumSize(members.length), members.length].includes(threshold) &&
     config.historicalValidatorSets.length === 0
   );

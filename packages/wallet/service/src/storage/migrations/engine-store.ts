@@ -1,6 +1,6 @@
 /**
- * Until release 0.11, `openEngine({ store })` kept a wallet in any `Store`. Its records have the form of a backup: the
- * tables are a consecutive run of `rows-` records, which apply in the order of their names.
+ * Reads a wallet that `openEngine({ store })` kept in a `Store` until release 0.11. Its records have the form of a backup:
+ * the tables are a consecutive run of `rows-` records, which apply in the order of their names.
  */
 
 import { createHash } from "node:crypto";
