@@ -38,6 +38,8 @@ export interface Condition {
   readonly finding?: "warning" | "fallback";
   /** The dependency that all hosts of a Fog share, if the condition is about one. `fog status` then reports it once. */
   readonly sharedSubject?: "database";
+  /** Whether the alert's runbook entry is on Fog's page of alerts instead of the general one. */
+  readonly isFogAlert?: true;
   /** Whether the condition is a Fog server's lag, which `SOURCE_COMPONENTS` can explain. */
   readonly isFogLag?: true;
   /**
@@ -146,6 +148,7 @@ const DECLARATIONS = {
     what: "no ingest server is active, so users cannot see new payments",
     advice: "fail over to a server that holds the key",
     finding: "warning",
+    isFogAlert: true,
   },
   NoIngressKeyIsPublished: {
     query: Query.select("fog_ingest_publishable_keys").maxWithout("server").apply("==", 0),
@@ -156,6 +159,7 @@ const DECLARATIONS = {
       code: "publishKey",
       text: "run fog-ingest-client unretire and activate on a server that holds the retired key, or activate a new key",
     },
+    isFogAlert: true,
   },
   NoIngestBackup: {
     query: KEYS_WITHOUT_BACKUP,
@@ -165,6 +169,7 @@ const DECLARATIONS = {
     advice: "read the backup's log",
     finding: "warning",
     causes: { query: BLOCKED_BACKUPS, explain: explainBlockedBackup },
+    isFogAlert: true,
   },
   IngestIsBehind: {
     query: findLagging(MAX_LAG, "fog-ingest").or(
@@ -178,6 +183,7 @@ const DECLARATIONS = {
     what: "Fog ingest is {value} blocks behind the network",
     advice: "check the active server's log, its ledger, its watcher and the recovery database",
     isFogLag: true,
+    isFogAlert: true,
   },
   RecoveryDatabaseArchivingFails: {
     query: Query.select("fog_recovery_db_archiving_failing").maxWithout("part").apply("==", 1),
@@ -188,6 +194,7 @@ const DECLARATIONS = {
     advice:
       "read the archive command's error in PostgreSQL's log, and check that the backup storage responds, and is mounted, writable and not full",
     sharedSubject: "database",
+    isFogAlert: true,
   },
   ReportsRunOut: {
     query: attributeToIngest(
@@ -202,6 +209,7 @@ const DECLARATIONS = {
       code: "checkIngest",
       text: "check that an ingest server is active and current, and that its key is not retired",
     },
+    isFogAlert: true,
   },
   ServedReportHasExpired: {
     query: measureDistance(Query.select("fog_report_served_expiry"))
@@ -214,6 +222,7 @@ const DECLARATIONS = {
       code: "matchNetwork",
       text: "check that the server has the same DATABASE_URL as ingest, and that no database standby is behind",
     },
+    isFogAlert: true,
   },
   ViewIsStuck: {
     query: findLaggingInRange(MAX_LAG, "fog-view", "fog-view-router").or(
@@ -229,6 +238,7 @@ const DECLARATIONS = {
       text: "check that an ingest server is active and current, and then read this server's log",
     },
     isFogLag: true,
+    isFogAlert: true,
   },
   FogLedgerIsBehind: {
     query: findLaggingInRange(MAX_LAG, "fog-ledger", "fog-ledger-router"),
@@ -237,6 +247,7 @@ const DECLARATIONS = {
     what: "Fog ledger is {value} blocks behind, so wallets show old balances or cannot sync",
     advice: "resolve the server's other findings first, and then read its log",
     isFogLag: true,
+    isFogAlert: true,
   },
   LastBlockRangeEndsSoon: {
     query: blocksPastRange
@@ -248,6 +259,7 @@ const DECLARATIONS = {
     severity: "warning",
     what: "the router's last block range ends in {value} blocks",
     advice: ADD_RANGE,
+    isFogAlert: true,
   },
   LastBlockRangeHasEnded: {
     query: blocksPastRange.apply(">", 0),
@@ -255,6 +267,7 @@ const DECLARATIONS = {
     severity: "critical",
     what: "the router's last block range ended {value} blocks ago, so wallets miss new payments or cannot sync",
     advice: ADD_RANGE,
+    isFogAlert: true,
   },
   LedgerSyncIsBehind: {
     query: findLagging(MAX_POLLING_LAG, "ledger-sync").unless(FAULTS.syncStalled, SERVER),

@@ -80,7 +80,8 @@ function describeMatch({ condition, labels, value }: Match): string {
   return describeCondition(condition, (name) => (name === "value" ? `${value}` : (labels[name] ?? "")));
 }
 
-function citeRunbook({ name }: Match, action: Advice): Advice {
+function citeRunbook({ name, condition }: Match, action: Advice): Advice {
   const { code, text } = readAdvice(action);
-  return { code, text: `${text}; see ${name} in docs/operators/alerts.md` };
+  const page = condition.isFogAlert ? "docs/operators/fog-alerts.md" : "docs/operators/alerts.md";
+  return { code, text: `${text}; see ${name} in ${page}` };
 }
