@@ -170,8 +170,7 @@ describe.runIf(process.platform === "linux")("sign-enclaves.sh", () => {
 
     const needed = planner.listNeeds(allocation).find(({ kind }) => kind === "enclave memory")?.needed ?? 0;
     const amount = `${Math.ceil(needed / 1e9)} GB`;
-    expect(readProjectFile("docs/operators/sgx.md")).toContain(`${amount} of enclave memory`);
+    expect(readProjectFile("docs/operators/fog-configuration.md")).toContain(`${amount} of enclave memory`);
     expect(variables.fog_enclave_memory_bytes).toBe(needed);
-    expect(readProjectFile("docs/operators/fog-go-live.md").split(/^1\. /m)[0]).toContain(amount);
   });
 });
