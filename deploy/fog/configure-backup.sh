@@ -1,6 +1,6 @@
 #!/bin/sh
 # Configures pgBackRest to archive a Debian PostgreSQL cluster in /mnt/fog-backup. Run it as postgres, and then restart
-# the cluster. Every file that a restore needs is on that mount. See docs/operators/fog-recovery.md.
+# the cluster. Every file that a restore needs is on that mount. See docs/operators/fog-recovery.md#archive-continuously.
 set -eu
 command -v pgbackrest >/dev/null || {
   echo "pgbackrest is not installed: run apt-get install pgbackrest as root" >&2

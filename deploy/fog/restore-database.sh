@@ -50,4 +50,4 @@ until [ "$(as_postgres psql --no-psqlrc --no-align --tuples-only --command 'SELE
   pg_ctlcluster 15 main status >/dev/null || fail "PostgreSQL stopped while it replayed the archive. Read its log in /var/log/postgresql."
   sleep 1
 done
-echo "Restored the database. Now resume Fog: see docs/operators/fog-recovery.md."
+echo "Restored the database. Now resume Fog: see docs/operators/fog-recovery.md#resume-fog."

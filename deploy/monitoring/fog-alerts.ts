@@ -59,7 +59,7 @@ export const fogAlerts: AlertGroup = {
       ...declareAlert("NoIngestServerIsActive"),
       fogHostTodo:
         "A host with the key normally takes over within 30 seconds. Start any stopped host. If all key holders are lost, [recover from the loss of every host](fog-recovery.md#recover-from-the-loss-of-every-host).",
-      todo: "If `NoIngressKeyIsPublished` is firing, resolve it. Otherwise, [fail over](deployment-fog.md#fail-over). With `--automatic-failover`, the backup is backing off or has an [obstacle](#noingestbackup). If it lacks the key, restart the server that was active, with its state file.",
+      todo: "If `NoIngressKeyIsPublished` is firing, resolve it. Otherwise, [fail over](fog-recovery.md#fail-over-an-ingest-server). With `--automatic-failover`, the backup is backing off or has an [obstacle](#noingestbackup). If it lacks the key, restart the server that was active, with its state file.",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
     },
     {
@@ -89,7 +89,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "critical",
       summary: "No ingest server holds the published ingress key {{ $labels.ingress_key }}",
-      todo: "Users see no new payments. Stop any rollout, and keep all state files and host directories. Start a server that held the key, with its previous release and on the same machine. If that is impossible, [recover from the loss of every host](fog-recovery.md#recover-from-the-loss-of-every-host) or, with separate servers, [from the lost key](deployment-fog.md#recover-from-a-lost-key).",
+      todo: "Users see no new payments. Stop any rollout, and keep all state files and host directories. Start a server that held the key, with its previous release and on the same machine. If that is impossible, [recover from the loss of every host](fog-recovery.md#recover-from-the-loss-of-every-host) or, with separate servers, [from the lost key](fog-recovery.md#recover-from-a-lost-key).",
       example: {
         'fog_ingest_key_held{instance="a",ingress_key="01"}': "0x30",
         'fog_ingest_key_held{instance="a",ingress_key="02"}': "1x30",
@@ -132,8 +132,8 @@ export const fogAlerts: AlertGroup = {
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use the recovery database",
       fogHostTodo:
-        "Your users can neither send nor receive payments. [Check the database](fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](fog-recovery.md#promote-a-standby) or [load a backup](fog-recovery.md#restore-the-database).",
-      todo: "The log has the [reason](postgresql.md#troubleshooting). Start PostgreSQL, or [fail over](deployment-fog.md#fail-over-the-database). Only if every copy is permanently lost, [restore a backup](deployment-fog.md#restore). Your users cannot be paid until the servers reconnect, which is automatic.",
+        "Your users can neither send nor receive payments. [Check the database](fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](fog-recovery.md#promote-a-standby) or restore a backup, [from the archive](fog-recovery.md#restore-from-the-archive) or [without one](fog-recovery.md#restore-without-an-archive).",
+      todo: "The log has the [reason](postgresql.md#troubleshooting). Start PostgreSQL, or [promote a standby](fog-recovery.md#promote-a-standby). Only if every copy is permanently lost, restore a backup, [from the archive](fog-recovery.md#restore-from-the-archive) or [without one](fog-recovery.md#restore-without-an-archive). Your users cannot be paid until the servers reconnect, which is automatic.",
       example: { 'fog_recovery_db_reachable{instance="a"}': "0x30" },
     },
     {
@@ -180,7 +180,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "warning",
       summary: "The recovery database lost blocks that {{ $labels.instance }} had stored",
-      todo: "After a restore or a failover, [resume Fog](fog-recovery.md#resume-fog), or [check the separate servers](deployment-fog.md#fail-over-the-database). Otherwise, check that `DATABASE_URL` leads to a single primary.",
+      todo: "After a restore or a failover, [resume Fog](fog-recovery.md#resume-fog), or [check the separate servers](fog-recovery.md#check-the-keys-of-separate-servers). Otherwise, check that `DATABASE_URL` leads to a single primary.",
       example: { 'fog_ingest{op="blocks_lost_count",instance="a"}': "0x5 2x30" },
     },
     {
@@ -233,7 +233,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("LastBlockRangeEndsSoon"),
-      todo: `[Add a store](deployment-fog.md) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
+      todo: `[Add a store](deployment-fog.md#shard-by-block-range) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
       example: {
         'chain_source_blocks{instance="r",role="fog-view-router"}': "380x30",
         'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
@@ -241,7 +241,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("LastBlockRangeHasEnded"),
-      todo: "No store of this router covers the latest blocks. [Add a store](deployment-fog.md) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
+      todo: "No store of this router covers the latest blocks. [Add a store](deployment-fog.md#shard-by-block-range) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
       example: {
         'chain_source_blocks{instance="r",role="fog-view-router"}': "401x30",
         'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
@@ -253,7 +253,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes",
-      todo: "This is normal at startup. If it persists, check the CPU load, and [add shards](deployment-fog.md), which requires the [separate servers](deployment-fog.md#move-from-fog-run).",
+      todo: "This is normal at startup. If it persists, check the CPU load, and [add shards](deployment-fog.md#shard-by-block-range), which requires the [separate servers](deployment-fog.md#move-from-fog-run).",
       example: { [view("db_fetcher_num_queued_records", ',instance="v"')]: "500x40" },
     },
     {
@@ -270,7 +270,7 @@ export const fogAlerts: AlertGroup = {
       summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its capacity",
       details: "{{ if $labels.map }} for outputs (--oblivious-outputs){{ end }}",
       fogHostTodo: "Upgrade the host, so that its maps [grow automatically](fog-configuration.md#memory).",
-      todo: 'A full store stops loading blocks. Start a replacement with a larger `--omap-capacity` and enough memory, or [add a shard](deployment-fog.md). If the label is `map="outputs"`, [raise `--oblivious-outputs`](deployment-fog.md#grow-the-output-map) instead, because that map holds the whole ledger. A store that has loaded its entire range does not raise this alert.',
+      todo: 'A full store stops loading blocks. Start a replacement with a larger `--omap-capacity` and enough memory, or [add a shard](deployment-fog.md#shard-by-block-range). If the label is `map="outputs"`, [raise `--oblivious-outputs`](deployment-fog.md#grow-the-output-map) instead, because that map holds the whole ledger. A store that has loaded its entire range does not raise this alert.',
       example: {
         [view("map_entries", ',instance="v"')]: "900x30",
         [view("map_capacity", ',instance="v"')]: "1000x30",
@@ -323,7 +323,7 @@ export const fogAlerts: AlertGroup = {
       details:
         "{{ if $labels.map }}, because its output map accepts no more outputs (--oblivious-outputs){{ end }}",
       fogHostTodo: "This host's wallets cannot sync. Follow [`FogHostCannotGrow`](#foghostcannotgrow).",
-      todo: 'The `Failed adding` log message shows whether the map is full or a record was invalid. Without a ready replica, users see no payments from the start of a view store\'s range, and a key image store fails every sync. Restart it with a larger `--omap-capacity`, or [split its range](deployment-fog.md). If the label is `map="outputs"`, wallets can neither sync nor pay, and replicas fill up at the same block, so [raise `--oblivious-outputs`](deployment-fog.md#grow-the-output-map).',
+      todo: 'The `Failed adding` log message shows whether the map is full or a record was invalid. Without a ready replica, users see no payments from the start of a view store\'s range, and a key image store fails every sync. Restart it with a larger `--omap-capacity`, or [split its range](deployment-fog.md#shard-by-block-range). If the label is `map="outputs"`, wallets can neither sync nor pay, and replicas fill up at the same block, so [raise `--oblivious-outputs`](deployment-fog.md#grow-the-output-map).',
       example: {
         [view("loading_has_stopped", ',instance="v"')]: "1x30",
         [fogLedger("loading_has_stopped")]: "0x30",

@@ -1,17 +1,9 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import { readProcedure } from "../../testkit/cli/procedure.ts";
-import { stepsOf } from "../../testkit/cli/terminal.ts";
 
 /** Returns whether OpenSSL, as opposed to LibreSSL, is installed. */
 export function hasOpenSsl(): boolean {
   return spawnSync("openssl", ["version"], { encoding: "utf8" }).stdout?.startsWith("OpenSSL") === true;
-}
-
-/** Returns the commands of a page in the operator manual, except those that start servers. */
-export function commandsOf(page: string): string[] {
-  const steps = stepsOf(fileURLToPath(new URL(`../../docs/operators/${page}`, import.meta.url)));
-  return steps.filter(({ isServer }) => !isServer).map(({ commands }) => commands);
 }
 
 export function runCommands(directory: string, commands: string): void {

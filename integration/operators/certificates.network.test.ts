@@ -6,7 +6,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { describe, expect, test } from "vitest";
 import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { readProcedure } from "../../testkit/cli/procedure.ts";
-import { commandsOf, createPrivateCa, hasOpenSsl, runCommands } from "./certificate-steps.ts";
+import { createPrivateCa, hasOpenSsl, runCommands } from "./certificate-steps.ts";
 
 const doctor = async (...words: string[]) => (await mobilecoinHere(["doctor", ...words])).out;
 
@@ -14,7 +14,8 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
   test("satisfy the reference's rules for report chains", async () => {
     using directory = mkdtempDisposableSync(join(tmpdir(), "report-chain-"));
     const [chain, key] = [join(directory.path, "chain.pem"), join(directory.path, "report.key")];
-    const [root = "", leaf = ""] = commandsOf("fog-maintenance.md");
+    const { steps } = readProcedure("fog-maintenance.md#create-report-certificates");
+    const [root = "", leaf = ""] = steps.map(({ commands }) => commands);
     const check = () => doctor("fog-report-server", "--signing-chain", chain, "--signing-key", key);
 
     runCommands(directory.path, root + leaf);
@@ -29,7 +30,7 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
   });
 
   test.each([
-    ["fog-maintenance.md#create-the-certificates", "root.key"],
+    ["fog-maintenance.md#create-report-certificates", "root.key"],
     ["deployment.md#use-tls-with-a-private-ca", "ca.key"],
   ])("are never replaced by repeating %s, even if %s is offline", (link, offlineKey) => {
     using directory = mkdtempDisposableSync(join(tmpdir(), "certificates-"));

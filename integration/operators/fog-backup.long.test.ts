@@ -1,18 +1,17 @@
-import { fileURLToPath } from "node:url";
 import { beforeEach, expect, test } from "vitest";
-import { stepsOf } from "../../testkit/cli/terminal.ts";
+import { readProcedure } from "../../testkit/cli/procedure.ts";
 import { type DebianCluster, hasDebianBackupTools, startDebianCluster } from "./debian-cluster.ts";
 import { EXPIRY_WINDOW, FogSite, listUris, stop } from "./fog-site.ts";
-
-const GUIDE = fileURLToPath(new URL("../../docs/operators/fog-recovery.md", import.meta.url));
 
 /** Returns the guide's two procedures, with a temporary mount point and a shorter `archive_timeout`. */
 function readGuide({ directory }: DebianCluster) {
   const adapt = (commands: string) =>
     commands.replaceAll("/mnt/fog-backup", `${directory}/backup`).replace("'60s'", "'1s'");
-  const steps = stepsOf(GUIDE).map(({ commands }) => adapt(commands));
-  const restoreIndex = steps.findIndex((commands) => commands.includes("--stanza=fog restore"));
-  return { backUp: steps.slice(0, restoreIndex).join(""), restore: steps.slice(restoreIndex).join("") };
+  const readSection = (anchor: string) =>
+    readProcedure(`fog-recovery.md#${anchor}`)
+      .steps.map(({ commands }) => adapt(commands))
+      .join("");
+  return { backUp: readSection("archive-continuously"), restore: readSection("restore-from-the-archive") };
 }
 
 function query(cluster: DebianCluster, sql: string): Promise<string> {

@@ -7,15 +7,19 @@ import { expect, test } from "vitest";
 const DEPLOY = join(import.meta.dirname, "../../deploy/fog");
 const PAGE = new URL("../../docs/operators/fog-go-live.md", import.meta.url);
 
-test("the steps of Go live are numbered through the whole page", () => {
-  const numbers = readFileSync(PAGE, "utf8").match(/^\d+(?=\. )/gm) ?? [];
+test("the steps of Go live are numbered through all of its sections", () => {
+  // The last section describes other load balancers, which are not part of the procedure.
+  const [procedure = ""] = readFileSync(PAGE, "utf8").split("\n## Load balancing\n");
+  const numbers = procedure.match(/^\d+(?=\. )/gm) ?? [];
   expect(numbers.map(Number)).toEqual(Array.from(numbers, (_, index) => index + 1));
 });
 
 test("the backup guide quotes the script that Go live runs", () => {
   const script = readFileSync(join(DEPLOY, "configure-backup.sh"), "utf8");
   const commands = script.slice(script.indexOf("show() {")).replaceAll(/^#.*\n/gm, "");
-  expect(readFileSync(new URL("fog-recovery.md", PAGE), "utf8").replaceAll(/^ {3}/gm, "")).toContain(commands);
+  expect(readFileSync(new URL("fog-recovery.md", PAGE), "utf8").replaceAll(/^ {3}/gm, "")).toContain(
+    commands,
+  );
 });
 
 test.runIf(process.platform === "linux")("the keys are deleted only after two drives have them", () => {

@@ -49,7 +49,7 @@ test.skipIf(!hasPostgres())(
     const stop = (name: string) =>
       operator.run(`kill $(< ${name}.pid); tail --pid $(< ${name}.pid) -f /dev/null`);
     const lose = (name: string) =>
-      follow("restarts.md#lose-a-fog-host", { PID: read(`${name}.pid`).trim(), PRACTICE_DIR: name });
+      follow("fog-recovery.md#lose-a-fog-host", { PID: read(`${name}.pid`).trim(), PRACTICE_DIR: name });
     let balance = 12.5;
     const pay = () =>
       operator.run(`export MC_PASSWORD=practice
@@ -84,7 +84,7 @@ test.skipIf(!hasPostgres())(
     }
     await lose("fog");
     expect((await replaceHost("replace-one-host")).output).toMatch(/Failover would work +yes/);
-    await follow("deployment-fog.md#back-up", { DATABASE_URL, DUMP: "fog.dump" });
+    await follow("fog-recovery.md#create-a-dump", { DATABASE_URL, DUMP: "fog.dump" });
     await pay();
 
     // The first recovery has a dump that lacks a payment, and the second has no backup.
@@ -94,7 +94,7 @@ test.skipIf(!hasPostgres())(
     ] as const) {
       const checkDatabase = () => follow("fog-recovery.md#check-the-database", { DATABASE_URL });
       await checkDatabase();
-      await follow("restarts.md#lose-the-fog-database", {
+      await follow("fog-recovery.md#lose-the-fog-database", {
         ADMIN_URL: postgres.url,
         PRACTICE_DATABASE: lost,
       });
@@ -104,7 +104,7 @@ test.skipIf(!hasPostgres())(
       await Promise.all(hosts.map(stop));
       const NEW_DATABASE_URL = await createDatabase(name);
       if (name === "restored")
-        await follow("fog-recovery.md#restore-the-database", { NEW_DATABASE_URL, DUMP: "fog.dump" });
+        await follow("fog-recovery.md#restore-without-an-archive", { NEW_DATABASE_URL, DUMP: "fog.dump" });
       for (const file of hosts.map((name) => `${name}/fog.toml`))
         writeFileSync(join(directory.path, file), read(file).replace(DATABASE_URL, NEW_DATABASE_URL));
       DATABASE_URL = NEW_DATABASE_URL;

@@ -276,7 +276,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
     return `insecure-fog-ingest://localhost:${port + 10}/`;
   }
   const loseIngest = (port: number) =>
-    follow("restarts.md#lose-an-ingest-server", { PID: read(`${port}.pid`).trim() });
+    follow("fog-recovery.md#lose-an-ingest-server", { PID: read(`${port}.pid`).trim() });
 
   test("deliver a payment", async () => {
     DATABASE_URL = await createDatabase("operators");
@@ -298,7 +298,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
 
   test("renew the certificate", async () => {
     const chain = read("chain.pem");
-    await follow("fog-maintenance.md#renew-the-certificate", { CERTIFICATES: directory });
+    await follow("fog-maintenance.md#renew-a-separate-servers-certificate", { CERTIFICATES: directory });
     expect(read("chain.pem")).not.toBe(chain);
   });
 
@@ -411,7 +411,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
 
   test("fail over manually", async () => {
     await loseIngest(4633);
-    await follow("deployment-fog.md#fail-over", {
+    await follow("fog-recovery.md#fail-over-an-ingest-server", {
       BACKUP: "insecure-fog-ingest://localhost:4644/",
       PEERS: "insecure-igp://localhost:4634/",
       FOG_URL,
@@ -423,7 +423,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   test("recover from a lost key", async () => {
     await loseIngest(4634);
     const LOST_KEY = await readPublishedKey(FOG_URL);
-    const { output } = await follow("deployment-fog.md#recover-from-a-lost-key", {
+    const { output } = await follow("fog-recovery.md#recover-from-a-lost-key", {
       LOST_KEY,
       NEW: await startIngest(4635),
     });
@@ -432,14 +432,18 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   });
 
   test("restore a dump that lacks a block", async () => {
-    await follow("deployment-fog.md#back-up", { DATABASE_URL, DUMP: "recovery.dump" });
+    await follow("fog-recovery.md#create-a-dump", { DATABASE_URL, DUMP: "recovery.dump" });
     await pay();
     await loseIngest(4635);
     const restored = await createDatabase("restored");
     await operator.run(`pg_restore --dbname '${restored}' recovery.dump`);
     const SERVER = await startIngest(4635, restored);
-    await follow("deployment-fog.md#restore", { DATABASE_URL: restored, SURVIVING: SERVER, NODES });
-    await follow("deployment-fog.md#fail-over-the-database", { SERVER });
+    await follow("fog-recovery.md#resume-separate-servers", {
+      DATABASE_URL: restored,
+      SURVIVING: SERVER,
+      NODES,
+    });
+    await follow("fog-recovery.md#check-the-keys-of-separate-servers", { SERVER });
 
     const countBlocks = (url: string) =>
       operator.run(`psql '${url}' -Atc 'SELECT count(DISTINCT block_number) FROM ingested_blocks'`);

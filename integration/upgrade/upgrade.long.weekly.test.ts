@@ -97,7 +97,7 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   await follow(`${UPGRADE}#check-the-result`, { NETWORK, WATCHER_DB: "watcher" });
 
   for (const INSTANCE of ["ingest4", "ingest3"]) {
-    await follow("restarts.md#simulate-a-microcode-update", { INSTANCE, SEAL: `${INSTANCE}.seal` });
+    await follow("fog-recovery.md#simulate-a-microcode-update", { INSTANCE, SEAL: `${INSTANCE}.seal` });
     await follow("sgx.md#ingest-servers", { SERVERS: cluster.join(" ") });
   }
   await follow("sgx.md#consensus-nodes", {

@@ -33,7 +33,7 @@ export const GENERATORS: readonly Generator[] = [
   {
     name: "fog-sizing",
     script: "scripts/generate/write-fog-sizing.ts",
-    files: ["docs/operators/fog-configuration.md", "docs/operators/fog-configuration.md", "bench/README.md"],
+    files: ["docs/operators/fog-configuration.md", "bench/README.md"],
   },
   {
     name: "guides",

@@ -1,4 +1,4 @@
-/** Fills the tables of the Fog sizing page and its model. The prose around them is written by hand, and contains no derived numbers. */
+/** Fills the tables of the Fog configuration page and of the sizing model. The prose around them is written by hand, and contains no derived numbers. */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -38,6 +38,7 @@ export function buildSizingPages(root: string): ReadonlyMap<string, string> {
   const fill = (page: string, tables: readonly Table[]) =>
     [page, tables.reduce(replaceTable, readFileSync(join(root, page), "utf8"))] as const;
   const sizing = [
+    buildHostMemory(),
     buildResources(),
     buildOwnWallets(),
     buildLaterInvocations(),
@@ -48,11 +49,7 @@ export function buildSizingPages(root: string): ReadonlyMap<string, string> {
     buildWorkload(),
   ];
   const model = [buildUnitCosts(), buildIntermediateResults(), buildMapMeasurements()];
-  return new Map([
-    fill("docs/operators/fog-configuration.md", sizing),
-    fill("bench/README.md", model),
-    fill("docs/operators/fog-configuration.md", [buildHostMemory()]),
-  ]);
+  return new Map([fill("docs/operators/fog-configuration.md", sizing), fill("bench/README.md", model)]);
 }
 
 /** Replaces the table that has the same first header cell. @throws Error unless there is exactly one. */
@@ -76,12 +73,10 @@ function round(value: number): string {
 }
 
 const formatCount = (count: number) => (count < 1e6 ? round(count) : `${count / 1e6} million`);
-const formatBytes = (bytes: number) =>
-  bytes < 1e12 ? `${round(bytes / 1e9)} GB` : `${round(bytes / 1e12)} TB`;
+const formatBytes = (bytes: number) => `${round(bytes / 1e9)} GB`;
 const formatSeconds = (seconds: number) =>
   seconds < 100 ? `${round(seconds)} s` : `${round(seconds / 60)} min`;
-const formatBandwidth = ({ bitsPerSecond: bits }: Sizing) =>
-  bits < 1e9 ? `${round(bits / 1e6)} Mbit/s` : `${round(bits / 1e9)} Gbit/s`;
+const formatBandwidth = ({ bitsPerSecond }: Sizing) => `${round(bitsPerSecond / 1e6)} Mbit/s`;
 
 const total = ({ view, ledger }: Sizing, read: (service: ServiceSizing) => number) =>
   read(view) + read(ledger);
@@ -94,9 +89,7 @@ const formatEnclaveMemory = (sizing: Sizing) => formatBytes(total(sizing, (s) =>
 /** Returns a table with one column per deployment. */
 function buildColumns(title: string, cells: Cells, sync: Sync = averageWithCold(IDLE_SYNC)): Table {
   const sizings = DEPLOYMENTS.map((deployment) => sizeDeployment(COSTS, deployment, sync));
-  const names = sizings.map(
-    ({ deployment, view }) => `${formatCount(deployment.users)}${view.stripes > 1 ? ", striped" : ""}`,
-  );
+  const names = DEPLOYMENTS.map(({ users }) => formatCount(users));
   return [
     [title, ...names],
     ...Object.entries(cells).map(([name, format]) => [name, ...sizings.map((sizing) => `${format(sizing)}`)]),
@@ -145,19 +138,19 @@ function buildLaterInvocations(): Table {
 }
 
 function buildOutputs(): Table {
-  const ifAvailable =
+  const formatOutputs =
     (format: (outputs: OutputSizing) => string) =>
-    ({ outputs }: Sizing) =>
-      outputs === undefined ? "Not available" : format(outputs);
+    ({ outputs, deployment }: Sizing) => {
+      if (outputs === undefined)
+        throw new Error(`expected a capacity of at most ${MAX_OUTPUT_CAPACITY}, got ${deployment.capacity}`);
+      return format(outputs);
+    };
   return buildColumns("Daily users, with oblivious outputs", {
-    "`--oblivious-outputs`": ({ outputs, deployment }) =>
-      outputs === undefined
-        ? `Above the maximum of ${formatCount(MAX_OUTPUT_CAPACITY)}`
-        : formatCount(deployment.capacity),
-    "Additional memory per ledger server": ifAvailable((o) => formatBytes(o.memoryBytes)),
-    "Enclave size per ledger server": ifAvailable((o) => `${o.enclaveBytes / 2 ** 30} GiB`),
-    "Additional CPU time to load": ifAvailable((o) => formatSeconds(o.loadSeconds)),
-    "CPU time per payment with two inputs": ifAvailable((o) => `${round(o.paymentMillis)} ms`),
+    "`--oblivious-outputs`": (s) => formatCount(s.deployment.capacity),
+    "Additional memory per ledger server": formatOutputs((o) => formatBytes(o.memoryBytes)),
+    "Enclave size per ledger server": formatOutputs((o) => `${o.enclaveBytes / 2 ** 30} GiB`),
+    "Additional CPU time to load": formatOutputs((o) => formatSeconds(o.loadSeconds)),
+    "CPU time per payment with two inputs": formatOutputs((o) => `${round(o.paymentMillis)} ms`),
   });
 }
 

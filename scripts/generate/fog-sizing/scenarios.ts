@@ -48,17 +48,14 @@ export function requireUnstripedPartitions(capacity: number): number {
   return partitions;
 }
 
-function planUnstriped(size: Omit<Deployment, "partitions">, ledger: number): Deployment {
-  return { ...size, partitions: { view: requireUnstripedPartitions(size.capacity), ledger } };
+function planUnstriped(size: Omit<Deployment, "partitions">): Deployment {
+  return { ...size, partitions: { view: requireUnstripedPartitions(size.capacity), ledger: 1 } };
 }
 
 const MEDIUM = { outputs: 10e6, capacity: 12.5e6, minServers: 2 };
-const LARGE = { users: 10e6, outputs: 100e6, capacity: 120e6, minServers: 2 };
 
 export const DEPLOYMENTS: readonly Deployment[] = [
-  planUnstriped({ users: 1000, outputs: 4e6, capacity: 5e6, minServers: 1 }, 1),
-  planUnstriped({ ...MEDIUM, users: 100_000 }, 1),
-  planUnstriped({ ...MEDIUM, users: 1e6 }, 1),
-  planUnstriped(LARGE, 4),
-  { ...LARGE, partitions: { view: 4, ledger: 4 } },
+  planUnstriped({ users: 1000, outputs: 4e6, capacity: 5e6, minServers: 1 }),
+  planUnstriped({ ...MEDIUM, users: 100_000 }),
+  planUnstriped({ ...MEDIUM, users: 1e6 }),
 ];

@@ -95,7 +95,7 @@ async function writeBack(
 function rejectFile(reason: string): IngestError {
   return new IngestError(
     "StateFileRejected",
-    `the state file does not belong to this recovery database: ${reason}. No key was changed. Check the database URL and the ledger. If the file comes from a rehearsal or a test network, start this server with a new state file. Otherwise, keep the file, and see docs/operators/fog.md#a-rejected-state-file`,
+    `the state file does not belong to this recovery database: ${reason}. No key was changed. Check the database URL and the ledger. If the file comes from a rehearsal or a test network, start this server with a new state file. Otherwise, keep the file, and see docs/operators/fog-recovery.md#a-rejected-state-file`,
   );
 }
 

@@ -150,7 +150,7 @@ export class CapacityPlanner {
     if (entries >= MAX_OUTPUT_CAPACITY) {
       return {
         message: `Fog ${part} must hold ${formatCount(entries)} outputs, but fog run holds at most ${formatCount(MAX_OUTPUT_CAPACITY)}`,
-        advice: "move to the separate servers; see docs/operators/fog-configuration.md",
+        advice: "move to the separate servers; see docs/operators/deployment-fog.md#move-from-fog-run",
       };
     }
     if (entries >= ceiling) {
@@ -169,7 +169,7 @@ export class CapacityPlanner {
     return {
       message: `Fog ${part} does not fit: for ${formatCount(this.#contents.ledger)} outputs and a key rotation, Fog needs ${this.describeMemory(needed)}`,
       advice:
-        "add memory, or raise the memory limit of the container or systemd unit; see docs/operators/fog-configuration.md",
+        "add memory, or raise the memory limit of the container or systemd unit; see docs/operators/fog-configuration.md#memory",
     };
   }
 
