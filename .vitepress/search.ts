@@ -4,7 +4,7 @@
  *
  * A name counts as exact if it cannot be an ordinary word: `openWallet`, `wallet.pay` or `pay()`. The index holds each
  * such name as an extra term that matches only a whole query: `#name` for a heading, and `##name` for a table cell,
- * such as a field or an error code. A page's title is such a term too, `###runfog`, in a field of its own.
+ * such as a field or an error code. A page's title is such a term too, `###run fog`, in a field of its own.
  */
 
 /** A heading and the text below it, as VitePress indexes them. */
@@ -31,7 +31,10 @@ export const SEARCH_OPTIONS = {
         const words = text.split(/[\n\r\p{Z}\p{P}]+/u);
         // Case, punctuation and HTML entities do not distinguish titles.
         const formatTitle = (title: string) =>
-          `###${title.toLowerCase().replace(/&#?\w+;|[^\p{L}\p{N}]/gu, "")}`;
+          `###${title
+            .toLowerCase()
+            .replace(/(&#?\w+;|[^\p{L}\p{N}])+/gu, " ")
+            .trim()}`;
         if (field === undefined) return [...words, `#${text.trim()}`, `##${text.trim()}`, formatTitle(text)];
         // A page of the API reference is also found without its suffix.
         if (field === "page")

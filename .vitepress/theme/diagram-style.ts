@@ -14,9 +14,16 @@ export function buildDiagramOptions(isDark: boolean): MermaidConfig {
     theme: isDark ? "dark" : "neutral",
     fontSize: FONT_SIZE,
     themeVariables: { fontSize: `${FONT_SIZE}px` },
-    flowchart: { diagramPadding: 4, nodeSpacing: 16, rankSpacing: 32, padding: 8, wrappingWidth: 140 },
-    state: { nodeSpacing: 16, rankSpacing: 32 },
-    sequence: { diagramMarginX: 4, actorMargin: 16, width: 100, height: 44, mirrorActors: false, wrap: true },
+    flowchart: {
+      minNodeWidth: 48,
+      diagramPadding: 4,
+      nodeSpacing: 16,
+      rankSpacing: 32,
+      padding: 8,
+      wrappingWidth: 140,
+    },
+    state: { minNodeWidth: 48, nodeSpacing: 16, rankSpacing: 32 },
+    sequence: { diagramMarginX: 4, actorMargin: 12, width: 96, height: 44, mirrorActors: false, wrap: true },
   };
 }
 
