@@ -19,5 +19,5 @@ export const DIFFERENCES: Readonly<Record<string, string>> = {
   "scp-play": "reads the log format of this implementation's nodes, and replays it without delays",
   test_client: "does not test token swaps; `--network` selects the trusted enclaves",
   "transaction-signer":
-    "`create` and `import` encrypt the recovery phrase unless `--unencrypted` is given; `sign-tx` verifies the request, prints its recipients, amounts and fee on standard error, and asks for confirmation on a terminal unless `--yes` is given ([details](../../apps/cli/README.md#offline-signing))",
+    "`create` and `import` encrypt the recovery phrase unless `--unencrypted` is given; `sign-tx` verifies the request, prints its recipients, amounts and fee on standard error, and asks for confirmation on a terminal unless `--yes` is given ([details](../command-line.md#offline-signing))",
 };
