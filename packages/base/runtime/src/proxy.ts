@@ -53,7 +53,7 @@ function isEnvProxyAgent(agent: unknown): agent is EnvProxyAgent {
  */
 export const platformFetch: ConnectionProxy["fetch"] = (...request) => {
   const [url, init] = request;
-  const agent: unknown = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.1"));
+  const agent: unknown = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.2"));
   if (!isEnvProxyAgent(agent) || !LOOPBACK_URL.test(`${url}`))
     return explainBlockedRequest(url, () => fetch(...request));
 

@@ -101,7 +101,7 @@ export class GrpcFrameReader {
       throw new ConnectError(reason, Code.Unimplemented);
     }
     if (this.#message === undefined || !this.#isComplete)
-      throw new ConnectError("protocol error: incomplete envelope", Code.InvalidArgument);
+      throw new ConnectError("protocol error: incomplete envelope", Code.Internal);
     if (((this.#prefix[0] as number) & compressedFlag) !== 0) {
       const reason = "received compressed envelope, but do not know how to decompress";
       throw new ConnectError(reason, Code.Internal);

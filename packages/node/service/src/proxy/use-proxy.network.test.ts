@@ -190,7 +190,14 @@ test("HTTP_PROXY is skipped for loopback, but not for other hosts or redirects t
     response.end();
   });
   const port: number = await listen(server);
-  using proxy = await startTestProxy("http");
+  // Node.js sends a plain HTTP request to the proxy with its whole URL, instead of opening a tunnel.
+  const proxied: (string | undefined)[] = [];
+  const proxyPort = await listen(
+    createHttpServer(({ url }, response) => {
+      proxied.push(url);
+      response.end();
+    }),
+  );
   const script = `
     import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
     for (const host of ["localhost", "127.0.0.1", "localhost.test"]) await defaultFetch("http://" + host + ":${port}");
@@ -198,7 +205,7 @@ test("HTTP_PROXY is skipped for loopback, but not for other hosts or redirects t
     process.exit();`;
   await promisify(execFile)(process.execPath, ["--input-type=module", "-e", script], {
     cwd: import.meta.dirname,
-    env: { NODE_USE_ENV_PROXY: "1", HTTP_PROXY: proxy.url },
+    env: { NODE_USE_ENV_PROXY: "1", HTTP_PROXY: `http://127.0.0.1:${proxyPort}` },
   });
-  expect(proxy.targets).toEqual([`localhost.test:${port}`, `redirect.test:${port}`]);
+  expect(proxied).toEqual([`http://localhost.test:${port}/`, `http://redirect.test:${port}/`]);
 });

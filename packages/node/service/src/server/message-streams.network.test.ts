@@ -56,7 +56,7 @@ test.each<[string, Uint8Array, Code | 0, string | undefined]>([
   [
     "a truncated message",
     grpcFrame(new Uint8Array(10)).subarray(0, 9),
-    Code.InvalidArgument,
+    Code.Internal,
     "protocol error: incomplete envelope",
   ],
   [

@@ -99,9 +99,7 @@ export class MessageStreams {
     stream.on("data", onData);
     stream.once("end", () =>
       end(
-        reader.isEmpty
-          ? undefined
-          : new ConnectError("protocol error: incomplete envelope", Code.InvalidArgument),
+        reader.isEmpty ? undefined : new ConnectError("protocol error: incomplete envelope", Code.Internal),
       ),
     );
     return true;

@@ -9,7 +9,11 @@ import {
   createContextValues,
   type Interceptor,
 } from "@connectrpc/connect";
-import { universalRequestFromNodeRequest, universalResponseToNodeResponse } from "@connectrpc/connect-node";
+import {
+  rejectInvalidNodeRequest,
+  universalRequestFromNodeRequest,
+  universalResponseToNodeResponse,
+} from "@connectrpc/connect-node";
 import type { Logger } from "../logger.ts";
 import { type Admission, rejectionOf, sendRejection } from "./admission.ts";
 import { readRequests, withDeferredDecoding } from "./api-requests.ts";
@@ -69,9 +73,8 @@ export interface RpcHandler {
 }
 
 /**
- * Creates a handler for gRPC, gRPC-web, Connect and gateway requests. Unlike the library's adapter, it survives
- * requests that cannot be represented (such as an authority that is not a valid host), and it logs instead of writing
- * to the console.
+ * Creates a handler for gRPC, gRPC-web, Connect and gateway requests. Unlike the library's adapter, it logs instead of
+ * writing to the console.
  */
 export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
   const {
@@ -112,6 +115,11 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       const reason = `the headers are larger than ${maxHeaderBytes} bytes`;
       if (isGrpc) rejectGrpcCall(request, response, Code.ResourceExhausted, reason);
       else reject(response, 431);
+      return;
+    }
+    const invalid = rejectInvalidNodeRequest(request);
+    if (invalid !== undefined) {
+      reject(response, invalid.status);
       return;
     }
     if (cors !== undefined && handlePreflight(cors, request, response)) return;
@@ -177,7 +185,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
       );
     const counted = {
       ...universal,
-      body: checkedBody(countedBody(bodyOf(request, response), hold), request.headers),
+      body: checkedBody(countedBody(bodyOf(request), hold), request.headers),
     };
     const onDecompressed = (message: Uint8Array): void => {
       hold(message.length);
@@ -220,14 +228,9 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
   };
 }
 
-/**
- * Returns the request body. Over HTTP/1.1, if a request is rejected, the rest of its body is discarded so that the
- * connection stays usable.
- */
-function bodyOf(request: Request, response: Response): AsyncIterable<Uint8Array> {
-  if ("stream" in request) return request;
-  response.once("finish", () => request.removeAllListeners("readable").resume());
-  return request.iterator({ destroyOnReturn: false });
+/** Returns the request body. An HTTP/1.1 body stays open after a rejection, so that the library can discard its rest. */
+function bodyOf(request: Request): AsyncIterable<Uint8Array> {
+  return "stream" in request ? request : request.iterator({ destroyOnReturn: false });
 }
 
 function reject(response: Response, status: number): void {

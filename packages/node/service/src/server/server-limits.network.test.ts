@@ -26,20 +26,34 @@ describe("limits", () => {
     );
   });
 
-  test.each(["application/proto", "application/grpc-web+proto"])(
-    "an oversized chunked body in %s over HTTP/1.1 is rejected, and the connection stays usable",
-    async (type) => {
-      const socket = dial(await serve({ maxRequestBytes: 1024 }));
-      let responses = "";
-      socket.setEncoding("latin1").on("data", (text: string) => {
-        responses += text;
+  describe.each(["application/proto", "application/grpc-web+proto"])(
+    "an oversized chunked body in %s over HTTP/1.1",
+    (type) => {
+      /** Sends chunks of 64 KiB, and waits for their rejection. */
+      async function send(chunkCount: number) {
+        const socket = dial(await serve({ maxRequestBytes: 1024 }));
+        let responses = "";
+        socket.setEncoding("latin1").on("data", (text: string) => {
+          responses += text;
+        });
+        const head = `POST /grpc.health.v1.Health/Ping HTTP/1.1\r\nhost: a\r\ncontent-type: ${type}\r\n`;
+        const chunk = `10000\r\n\0${"x".repeat(0xffff)}\r\n`;
+        socket.write(`${head}transfer-encoding: chunked\r\n\r\n${chunk.repeat(chunkCount)}0\r\n\r\n`);
+        await until(() => /resource_exhausted|grpc-status: 8/.test(responses));
+        return { socket, readResponses: () => responses };
+      }
+
+      test("is rejected, and the connection stays usable", async () => {
+        const { socket, readResponses } = await send(3);
+        socket.write("GET /next HTTP/1.1\r\nhost: a\r\n\r\n");
+        await until(() => readResponses().includes("HTTP/1.1 404"));
       });
-      const head = `POST /grpc.health.v1.Health/Ping HTTP/1.1\r\nhost: a\r\ncontent-type: ${type}\r\n`;
-      const chunk = `10000\r\n\0${"x".repeat(0xffff)}\r\n`;
-      socket.write(`${head}transfer-encoding: chunked\r\n\r\n${chunk.repeat(8)}0\r\n\r\n`);
-      await until(() => /resource_exhausted|grpc-status: 8/.test(responses));
-      socket.write("GET /next HTTP/1.1\r\nhost: a\r\n\r\n");
-      await until(() => responses.includes("HTTP/1.1 404"));
+
+      test("is rejected, and the connection closes if the rest is too large to discard", async () => {
+        const { socket, readResponses } = await send(16);
+        expect(readResponses()).toMatch(/^connection: close\r$/im);
+        await until(() => socket.destroyed);
+      });
     },
   );
 

@@ -61,7 +61,7 @@ test.each([
   ["an invalid deadline", grpcFrame(PING), { "grpc-timeout": "soon" }, "3"],
   ["no message", new Uint8Array(0), {}, "12"],
   ["two messages", Uint8Array.of(...grpcFrame(PING), ...grpcFrame(PING)), {}, "12"],
-  ["a truncated message", grpcFrame(PING).subarray(0, 6), {}, "3"],
+  ["a truncated message", grpcFrame(PING).subarray(0, 6), {}, "13"],
   ["an undecodable message", grpcFrame(Uint8Array.of(8, 1)), {}, "13"],
   ["a compressed message without an encoding header", Uint8Array.of(1, 0, 0, 0, 0), {}, "13"],
   ["an oversized message", grpcFrame(new Uint8Array(101)), {}, "8"],
