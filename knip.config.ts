@@ -17,6 +17,7 @@ const config: KnipConfig = {
     "gramine-manifest",
     "haproxy",
     "helm",
+    "ip",
     "script",
     "jq",
     "mdb_dump",

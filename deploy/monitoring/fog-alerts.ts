@@ -99,7 +99,7 @@ export const fogAlerts: AlertGroup = {
       ...declareAlert("NoIngestBackup"),
       details: TAKEOVER_REASONS,
       fogHostTodo:
-        "First make sure that your public URL leads to a surviving host, and do not restart the host that is scanning. Start the missing host. If its machine is lost, [rebuild it with the playbook](fog-recovery.md#rebuild-with-the-playbook) or, if you installed it by hand, [replace the host](fog-recovery.md#replace-one-host). If there is only one host, [add a second](fog-quick-start.md#add-a-second-host).",
+        "First make sure that your public URL leads to a surviving host, and do not restart the host that is scanning. Start the missing host. If its machine is lost, [add a machine with the playbook](fog-recovery.md#add-a-machine) or, if you installed it by hand, [replace the host](fog-recovery.md#replace-one-host). If there is only one host, [add a second](fog-quick-start.md#add-a-second-host).",
       todo: `Do not restart or update a key's only holder, because the key could be lost. The summary lists each responding server's reason. If it lists only the \`active\` one, start the server that is down, or [add a backup](deployment-fog.md#add-a-backup) immediately.\n\n${OBSTACLE_TABLE}`,
       example: {
         [ingest("mode_is_idle", ',instance="b"')]: "1x30",

@@ -80,7 +80,12 @@ async function createSite() {
       return {
         part,
         stop: () => part[Symbol.asyncDispose](),
-        ready: () => poll(() => part.readState()).toEqual({ isReady: true, isOnWrongChain: false }),
+        ready: () =>
+          poll(() => part.readState()).toEqual({
+            isReady: true,
+            isOnWrongChain: false,
+            isEnclaveSilent: false,
+          }),
         send: (command: ControlCommand["name"], isConfirmed = false) =>
           sendControl(
             host.controlFile,

@@ -46,7 +46,7 @@ const SERVICE_PAGES = [
   { path: "service/invoices.md", title: "Invoices", guide: "wallet-service/invoices.md" },
   { path: "service/deposits.md", title: "Deposits", guide: "wallet-service/deposits.md" },
   { path: "service/withdrawals.md", title: "Withdrawals", guide: "wallet-service/withdrawals.md" },
-  { path: "service/statements.md", title: "Statements", guide: "wallet-service/exchange.md" },
+  { path: "service/statements.md", title: "Statements", guide: "wallet-service/withdrawals.md" },
   { path: "service/webhooks.md", title: "Webhooks", guide: "wallet-service/deposits.md" },
 ] as const satisfies readonly ReferencePage[];
 

@@ -94,7 +94,7 @@
       holds: "{{ not fog_restores_database or fog_machine.has_archive }}"
       problem: >-
         This run needs the database's archive in {{ fog_backup_storage }}. Mount the storage that the lost machine used, or follow
-        "Restore without an archive" in docs/operators/fog-recovery.md.
+        "Continue without an archive" in docs/operators/fog-recovery.md.
     - subject: host's backup
       holds: "{{ fog_procedure != 'rebuild' or fog_machine.has_host or fog_machine.backed_up_enclaves != '' }}"
       problem: >-
