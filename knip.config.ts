@@ -20,6 +20,7 @@ const config: KnipConfig = {
     "ip",
     "script",
     "jq",
+    "ldd",
     "mdb_dump",
     "mkfifo",
     "mount",

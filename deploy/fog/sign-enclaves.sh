@@ -40,8 +40,9 @@ stage_system_files() {
   node=$(command -v node) || fail "node is not on the PATH: install Node.js 26"
   mkdir "$staging/files/new"
   install -m 755 "$node" "$staging/files/new/node"
-  install -m 644 /usr/lib/x86_64-linux-gnu/libgcc_s.so.1 /usr/lib/x86_64-linux-gnu/libstdc++.so.6 "$staging/files/new"
-  files=files/$(cd "$staging/files/new" && sha256sum node libgcc_s.so.1 libstdc++.so.6 | sha256sum | cut -d ' ' -f 1)
+  install -m 644 /usr/lib/x86_64-linux-gnu/libatomic.so.1 /usr/lib/x86_64-linux-gnu/libgcc_s.so.1 \
+    /usr/lib/x86_64-linux-gnu/libstdc++.so.6 "$staging/files/new"
+  files=files/$(cd "$staging/files/new" && sha256sum node libatomic.so.1 libgcc_s.so.1 libstdc++.so.6 | sha256sum | cut -d ' ' -f 1)
   mv "$staging/files/new" "$staging/$files"
   if [ -d "$enclaves/$files" ] && ! diff -rq "$enclaves/$files" "$staging/$files" >&2; then
     fail "$enclaves/$files is damaged: copy it from the other host or a backup"
@@ -51,7 +52,8 @@ stage_system_files() {
 # Prints a manifest that uses the staged files, with the paths that they have once they are published.
 print_manifest() {
   "$mobilecoin" enclave manifest --program "$@" --bundle-folder "$staging/work" --node "$staging/$files/node" \
-    --library "$staging/$files/libgcc_s.so.1" --library "$staging/$files/libstdc++.so.6" >"$staging/work/template"
+    --library "$staging/$files/libatomic.so.1" --library "$staging/$files/libgcc_s.so.1" \
+    --library "$staging/$files/libstdc++.so.6" >"$staging/work/template"
   gramine-manifest "$staging/work/template" "$staging/work/manifest"
   sed 's|/\.enclaves\.staging/|/enclaves/|g' "$staging/work/manifest"
 }
@@ -73,7 +75,8 @@ reject_change() {
 check_signed_set() {
   files=$(grep -s -m 1 -o 'files/[0-9a-f]\{64\}' "$target/fog-ingest.manifest.sgx") ||
     reject_change "$target is not empty, and has no signed enclaves that use stored copies of the measured files"
-  for file in node libgcc_s.so.1 libstdc++.so.6; do
+  for file in node libatomic.so.1 libgcc_s.so.1 libstdc++.so.6; do
+    grep -qF "$files/$file" "$target/fog-ingest.manifest.sgx" || reject_change "$target was signed for another release"
     [ -f "$enclaves/$files/$file" ] || fail "$enclaves/$files/$file is missing: copy it from the other host or a backup"
   done
   ln -s "$enclaves/$files" "$staging/$files"

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { readAdvice } from "../../apps/cli/src/health/advice.ts";
 import { COMPONENT_ACTIONS } from "../../apps/cli/src/health/components.ts";
-import { replaceGeneratedPart } from "../../scripts/generate/generated-part.ts";
+import { replaceGeneratedPart } from "../generated-part.ts";
 import { type Alert, type AlertGroup, capitalize } from "./alert.ts";
 import { consensusAlerts } from "./consensus-alerts.ts";
 import { expiryAlerts } from "./expiry-alerts.ts";

@@ -26,7 +26,12 @@ function createMachine(mobilecoin = QUICK_COMMAND): ScriptedMachine {
     "gramine-sgx-gen-private-key": 'set -C; echo "key $$" >"$2"',
     "gramine-sgx-sign": 'cp "$4" "$6" && sha256sum <"$2" >"$(dirname "$4")/$(basename "$4" .manifest).sig"',
   });
-  for (const file of ["gramine", LIBRARY, "usr/lib/x86_64-linux-gnu/libgcc_s.so.1"])
+  for (const file of [
+    "gramine",
+    LIBRARY,
+    "usr/lib/x86_64-linux-gnu/libgcc_s.so.1",
+    "usr/lib/x86_64-linux-gnu/libatomic.so.1",
+  ])
     machine.write(file, file);
   return machine;
 }

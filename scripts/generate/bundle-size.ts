@@ -3,9 +3,9 @@
  * so the page has a rounded figure, which stays until the size has moved away from it.
  */
 import { gzipSync } from "node:zlib";
+import { replaceGeneratedPart } from "../../deploy/generated-part.ts";
 import { pageFile } from "../package/browser.ts";
 import { oldestEngines, readManifest } from "../package/workspace.ts";
-import { replaceGeneratedPart } from "./generated-part.ts";
 
 export const BENCHMARKS_PAGE = "bench/README.md";
 

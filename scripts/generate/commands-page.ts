@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildProgram } from "../../apps/cli/src/program.ts";
-import { replaceGeneratedPart } from "./generated-part.ts";
+import { replaceGeneratedPart } from "../../deploy/generated-part.ts";
 
 export const COMMANDS_PAGE = "docs/command-line.md";
 

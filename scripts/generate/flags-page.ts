@@ -6,8 +6,8 @@ import { IgnoredOption } from "../../apps/cli/src/options/ignored-option.ts";
 import { DIFFERENCES } from "../../apps/cli/src/reference/differences.ts";
 import { REFERENCE_PROGRAMS } from "../../apps/cli/src/reference/programs.ts";
 import { programs, rowsOf } from "../../apps/cli/src/reference/testing/flag-rows.ts";
+import { replaceGeneratedPart } from "../../deploy/generated-part.ts";
 import { buildSettingsSection } from "../../deploy/reference/page.ts";
-import { replaceGeneratedPart } from "./generated-part.ts";
 
 export const FLAGS_PAGE = fileURLToPath(new URL("../../docs/operators/migration.md", import.meta.url));
 

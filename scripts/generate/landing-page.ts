@@ -1,7 +1,7 @@
 /** Copies the README's summary, choices, picture and payment example into the site's landing page. */
 import { posix } from "node:path";
 import { LANDING_PAGE } from "../../.vitepress/pages.ts";
-import { replaceGeneratedPart } from "./generated-part.ts";
+import { replaceGeneratedPart } from "../../deploy/generated-part.ts";
 
 /** Returns the landing page's text with the README's current parts. @throws Error if either page lacks a part. */
 export function buildLandingPage(landing: string, readme: string): string {

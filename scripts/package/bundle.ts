@@ -30,6 +30,8 @@ export interface BundleOptions {
   readonly separate?: readonly string[];
   /** If true, the default, a comment names each source module. */
   readonly hasModuleComments?: boolean;
+  /** If true, the default, modules join the chunks that already load them. Rolldown warns if unused re-exports prevent that. */
+  readonly foldsChunks?: boolean;
   readonly plugins?: readonly Plugin[];
   readonly output?: OutputOptions;
 }
@@ -40,7 +42,14 @@ export async function bundleModules(
   files: PackageFiles,
   options: BundleOptions,
 ): Promise<OutputChunk[]> {
-  const { inputs, chunkDirectory, platform, hasModuleComments = true, plugins = [] } = options;
+  const {
+    inputs,
+    chunkDirectory,
+    platform,
+    hasModuleComments = true,
+    foldsChunks = true,
+    plugins = [],
+  } = options;
   await using bundle = await rolldown({
     cwd: root,
     input: inputs,
@@ -52,8 +61,7 @@ export async function bundleModules(
     treeshake: { moduleSideEffects: platform === "node" ? "no-external" : false },
     experimental: {
       attachDebugInfo: hasModuleComments ? "simple" : "none",
-      // The commands import whole entry points dynamically, whose unused re-exports prevent this optimization.
-      chunkOptimization: { avoidRedundantChunkLoads: platform !== "node" },
+      chunkOptimization: { avoidRedundantChunkLoads: foldsChunks },
     },
     // Entry points keep their `"use client"` directive, and no other module needs one.
     checks: { moduleLevelDirective: false, bundlerTimings: false },

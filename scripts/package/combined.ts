@@ -42,6 +42,7 @@ export function bundleEntryPoints(
   return bundleLibrary(root, built, {
     entries,
     versionChecked,
+    foldsChunks: false,
     isBundled: (specifier) => BUNDLED_LIBRARY.test(specifier),
   });
 }

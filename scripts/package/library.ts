@@ -10,7 +10,7 @@ import { readManifest } from "./workspace.ts";
 const NATIVE_PEERS = "sdk/react-native/peers.react-native.js";
 
 export interface LibraryOptions
-  extends Pick<BundleOptions, "isBundled" | "hasModuleComments" | "plugins" | "output"> {
+  extends Pick<BundleOptions, "isBundled" | "hasModuleComments" | "foldsChunks" | "plugins" | "output"> {
   /** The entry points' built modules, by output path. */
   readonly entries: ReadonlyMap<string, string>;
   /** The output paths of the entry points that check the Node.js version first. */

@@ -1,7 +1,7 @@
 /** Builds the table of security-critical code in SECURITY.md. */
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { replaceGeneratedPart } from "../generated-part.ts";
+import { replaceGeneratedPart } from "../../../deploy/generated-part.ts";
 import type { Area, Scope } from "./areas.ts";
 
 export const SECURITY_PAGE = "SECURITY.md";

@@ -6,10 +6,11 @@ import { dirname, join } from "node:path";
 import { findProgram } from "../../../scripts/find-program.ts";
 import { PLAYBOOK_CACHE } from "../paths.ts";
 
-export const DEBIAN_ROOT = join(PLAYBOOK_CACHE, "bookworm");
+export const DEBIAN_ROOT = join(PLAYBOOK_CACHE, "debian-12");
 
-/** The packages that a hosting provider's image has. */
-const INSTALLED = "systemd,systemd-sysv,dbus,openssh-server,python3,ca-certificates,iproute2,procps";
+/** The packages that a hosting provider's image has, and the library that Node.js needs. */
+const INSTALLED =
+  "systemd,systemd-sysv,dbus,openssh-server,python3,ca-certificates,iproute2,procps,libatomic1";
 /** The playbook's packages. They are only downloaded, to save time in each run. */
 const DOWNLOADED =
   "postgresql pgbackrest cron haproxy gettext-base curl openssl prometheus prometheus-alertmanager";

@@ -19,6 +19,7 @@ const DEFAULT_LIBRARIES = [
   "{{ gramine.runtimedir() }}/libdl.so.2",
   "{{ gramine.runtimedir() }}/libm.so.6",
   "{{ gramine.runtimedir() }}/libpthread.so.0",
+  "/usr/lib/x86_64-linux-gnu/libatomic.so.1",
   "/usr/lib/x86_64-linux-gnu/libgcc_s.so.1",
   "/usr/lib/x86_64-linux-gnu/libstdc++.so.6",
 ];
