@@ -6,7 +6,8 @@ const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
 const config: KnipConfig = {
   // Optional peer dependencies are imported on demand, by the features that need them.
-  rules: { optionalPeerDependencies: "off" },
+  // The manifest's import subpaths name built files, which only the published package has.
+  rules: { optionalPeerDependencies: "off", subpaths: "off" },
   ignoreBinaries: [
     "getent",
     "mobilecoin",
@@ -127,6 +128,8 @@ const config: KnipConfig = {
     "apps/*": {
       entry: ["src/main.{ts,tsx}", "src/service-worker.ts", "src/**/stories.tsx"],
       project: ["src/**/*.{ts,tsx}"],
+      // The build replaces this placeholder in index.html.
+      ignoreUnresolved: ["./main.js"],
       // Only styles name it.
       ignoreDependencies: ["@fontsource-variable/inter"],
     },

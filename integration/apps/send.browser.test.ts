@@ -97,9 +97,11 @@ describe.skipIf(chromiumPath === undefined)("payments in the web wallet", () => 
     const wallet = await WalletPage.open(chromiumDriver(page), apps.wallet);
     await wallet.create();
     const to = await wallet.address();
-    await commandDevnet(apps.dataDir, { command: "pay", to, amount: 7_000_000n, tokenId: 1n });
+    // The first payment adds a notice to the page, which would move the faucet's button.
     await wallet.getTestFunds();
+    await commandDevnet(apps.dataDir, { command: "pay", to, amount: 7_000_000n, tokenId: 1n });
     await wallet.enterPayment(to, "1");
+    await token.waitFor();
     await page.getByRole("button", { name: "Max", exact: true }).click();
     await expect.poll(() => amount.inputValue()).toBe("99.9996");
     await token.selectOption("eUSD");
