@@ -51,8 +51,8 @@ const V8_FLAGS = [
 /** The number of runs before a group is recorded. V8 shrinks a class's instances after it has created seven of them. */
 const WARM_UPS = 8;
 
-/** The maximum number of times to measure a group's heap use again. */
-const MAX_REMEASUREMENTS = 5;
+/** The maximum number of times to measure a group's heap use again. For large queries, a table is rebuilt in every third trace. */
+const MAX_REMEASUREMENTS = 11;
 
 /**
  * Runs all scenarios and returns their executions.
