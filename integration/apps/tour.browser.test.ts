@@ -133,7 +133,8 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
     expect(copied).toBe(await tour.readHex(step, name));
 
     await using explorer = await page.context().newPage();
-    await explorer.goto(new URL("/explorer/", apps.wallet).href);
+    // Without the route, the page would redirect, which moves the focus.
+    await explorer.goto(new URL("/explorer/#/blocks", apps.wallet).href);
     await pasteInto(explorer.getByRole("searchbox"), copied);
     await explorer.keyboard.press("Enter");
     expect(await explorer.locator(".datum[data-marked] code").textContent()).toBe(copied);
