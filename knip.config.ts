@@ -128,7 +128,7 @@ const config: KnipConfig = {
     "apps/*": {
       entry: ["src/main.{ts,tsx}", "src/service-worker.ts", "src/**/stories.tsx"],
       project: ["src/**/*.{ts,tsx}"],
-      // The build replaces this placeholder in index.html.
+      // The build replaces this name in index.html with that of the app's bundle.
       ignoreUnresolved: ["./main.js"],
       // Only styles name it.
       ignoreDependencies: ["@fontsource-variable/inter"],

@@ -95,7 +95,7 @@ async function startMachine(hasHeartbeat: boolean) {
   };
 }
 
-/** Returns the alerts that a machine's rules raise. Promtool prints them, because it is told to expect none. */
+/** Returns the alerts that a machine's rules raise. Promtool prints them, because its test file expects none. */
 function evaluateRules(machine: ScriptedMachine, series: Outage["series"]): Firing[] {
   const evaluate = (bound: string) =>
     `label_replace(${bound}_over_time(timestamp(ALERTS{alertstate="firing"})[1h:1m]), "bound", "${bound}", "", "")`;

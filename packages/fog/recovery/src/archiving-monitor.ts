@@ -72,7 +72,7 @@ export class ArchivingMonitor {
     return hasFailed || (await this.#isStalled(queries));
   }
 
-  /** Returns whether segments wait in vain. The statistics do not record a command that hangs, is killed or is not found. */
+  /** Returns whether archiving has stalled. The statistics do not record a command that hangs, is killed or is not found. */
   async #isStalled(queries: Queries): Promise<boolean> {
     const [row] = await queries.query(PROGRESS);
     if (row === undefined) return false;
