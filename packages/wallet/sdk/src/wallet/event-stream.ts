@@ -22,7 +22,8 @@ export interface EventOptions {
   readonly onIdle?: (isCurrent: boolean) => void | Promise<void>;
 }
 
-export interface EventSource extends Pick<ScheduledWallet, "clock" | "blocks" | "readSyncedCount"> {
+export interface EventSource
+  extends Pick<ScheduledWallet, "clock" | "blocks" | "readSyncedCount" | "isSyncNeeded"> {
   readonly events: EventHub;
   readonly background: BackgroundSync;
   /** Does the work of a poll that does not involve Fog. */
@@ -84,7 +85,7 @@ async function keepSynced(source: EventSource, options: EventOptions, stop: Abor
   };
   const follow = async () => {
     await source.sync({ signal: stop, follows: true }).catch(report);
-    await options.onIdle?.(source.readSyncedCount() !== undefined);
+    await options.onIdle?.(!source.isSyncNeeded());
   };
   const page = followVisibility(pageVisibility);
   const restoreHeightChecks = source.slowHeightChecks();

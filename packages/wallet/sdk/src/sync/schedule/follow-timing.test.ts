@@ -13,7 +13,7 @@ afterEach(() => void vi.useRealTimers());
 type Probe = "is idle" | "sends the next block" | "withholds the next block's contents" | "fails";
 
 /** Returns the times of a wallet's requests, if a server announces a block after a second and then probes the wallet. */
-async function observe(scanMs: number, probe: Probe): Promise<string[]> {
+async function observe(scanMs: number, probe: Probe, addsSubaddress = false): Promise<string[]> {
   const startedAt = performance.now();
   const requests: string[] = [];
   const log = (request: string) => void requests.push(`${performance.now() - startedAt} ${request}`);
@@ -37,16 +37,20 @@ async function observe(scanMs: number, probe: Probe): Promise<string[]> {
   const verifier = new ContentsVerifier({ chainId: "test", authoritySpki: reports.fogAt("").authoritySpki });
   const blocks = new BlockWatcher([service], systemClock, { service, verifier });
   let synced = 0n;
+  let isSyncNeeded = false;
   const wallet = {
     clock: systemClock,
     blocks,
     readSyncedCount: () => synced,
+    isSyncNeeded: () => isSyncNeeded,
     async sync() {
       log("query");
       synced = blockCount;
+      isSyncNeeded = false;
     },
     async follow() {
       const count = BigInt(blocks.findContents(synced)?.length ?? 0);
+      isSyncNeeded = addsSubaddress;
       await systemClock.sleep(scanMs);
       synced += count;
     },
@@ -71,3 +75,9 @@ test.for<Probe>(["is idle", "sends the next block", "withholds the next block's 
     expect(await observe(200, probe)).toEqual(quick);
   },
 );
+
+test("the search for a subaddress that the app added during a scan does not show how long the scan took", async () => {
+  const quick = await observe(1, "is idle", true);
+  expect(quick).toContain("6010 query");
+  expect(await observe(200, "is idle", true)).toEqual(quick);
+});

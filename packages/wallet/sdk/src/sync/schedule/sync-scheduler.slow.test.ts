@@ -324,6 +324,32 @@ test("a new subaddress is searched at the next poll, and a known one causes no s
   }
 });
 
+test.for(["adds a subaddress", "aborts its own sync"])(
+  "an app that %s during a scheduled sync does not slow down the later ones",
+  async (action) => {
+    const { wallet, server, syncs, addBlock } = await follow();
+    await advance(41);
+    const { syncAndCompare } = vi.mocked(WalletCore.prototype);
+    const sync = syncAndCompare.getMockImplementation();
+    syncAndCompare.mockImplementationOnce(async function (this: WalletCore, options) {
+      await sync?.call(this, options);
+      if (action === "adds a subaddress") return wallet.trackSubaddresses(7n);
+      const caller = new AbortController();
+      server.onCall = () => caller.abort();
+      await expect(wallet.sync({ signal: caller.signal })).rejects.toThrow("aborted");
+    });
+    addBlock();
+    await advance(6);
+
+    syncs.length = 0;
+    for (let second = 0; second < 10; second++) {
+      addBlock();
+      await advance(1);
+    }
+    expect([syncs.length, wallet.snapshot.balance().total]).toEqual([10, 12n]);
+  },
+);
+
 test("a page that returns replaces its held requests, whose connections may have died", async () => {
   const page = Object.assign(new EventTarget(), { visibilityState: "visible" });
   vi.stubGlobal("document", page);

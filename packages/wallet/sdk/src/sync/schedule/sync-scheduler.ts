@@ -21,8 +21,10 @@ const REPLICA_LAG_MS = 1_000;
 export interface ScheduledWallet {
   readonly clock: Clock;
   readonly blocks: BlockWatcher;
-  /** Returns the synced block count, or undefined if a sync is needed even without a new block. */
+  /** Returns the synced block count, or undefined if the latest sync failed. */
   readonly readSyncedCount: () => BlockCount | undefined;
+  /** Returns whether the wallet must query Fog even without a new block. Only a failure is a reason to slow down. */
+  readonly isSyncNeeded: () => boolean;
   /** Syncs, and reports a failure instead of throwing it. */
   readonly sync: () => Promise<void>;
   /** Works like `sync`, but uses the contents of the announced blocks instead of queries. */
@@ -87,9 +89,9 @@ export class SyncScheduler {
   }
 
   #hasContents(): boolean {
-    const { blocks, readSyncedCount } = this.#wallet;
+    const { blocks, readSyncedCount, isSyncNeeded } = this.#wallet;
     const synced = readSyncedCount();
-    return synced !== undefined && blocks.findContents(synced) !== undefined;
+    return synced !== undefined && !isSyncNeeded() && blocks.findContents(synced) !== undefined;
   }
 
   /** Waits until the next sync is due. Returns the announced block count if that is the reason. */
@@ -98,13 +100,13 @@ export class SyncScheduler {
     startedAt: number,
     minMs: number,
   ): Promise<BlockCount | undefined> {
-    const { blocks, clock, onIdle, readSyncedCount } = this.#wallet;
+    const { blocks, clock, onIdle, isSyncNeeded } = this.#wallet;
     // A timer can fire slightly before the clock has advanced by its delay.
     let sleptMs = 0;
     while (!this.#stop.aborted && !this.#isWoken) {
       this.#sleep = new AbortController();
       const { interval, mayHold } = await this.#untilStopped(this.#activity.readPace());
-      const holds = mayHold && synced !== undefined && readSyncedCount() !== undefined;
+      const holds = mayHold && synced !== undefined && !isSyncNeeded();
       if (holds) blocks.watch(synced, this);
       else blocks.unwatch(this);
 
