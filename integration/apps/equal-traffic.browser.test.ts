@@ -30,13 +30,10 @@ class Traffic {
   #names: string[] = [];
   #lastActivity = 0;
   readonly #running = new Set<Request>();
-  /** The number of `WaitForBlock` requests, each of which shows that the wallet has finished a sync. */
-  waits = 0;
 
   constructor(context: BrowserContext) {
     context.on("request", (request) => {
       const name = new URL(request.url()).pathname;
-      if (name.endsWith("/WaitForBlock")) this.waits++;
       // The height check and the resubmission of the pending payment run on timers.
       if (/\/(WaitForBlock|GetLastBlockInfo|ClientTxPropose)$/.test(name)) return;
       this.#names.push(name);
@@ -54,6 +51,14 @@ class Traffic {
     await poll(() => this.#running.size === 0 && performance.now() - this.#lastActivity > QUIET_MS).toBe(
       true,
     );
+  }
+
+  /**
+   * Waits until the wallet has synced a new block since the last `take`. On a devnet, such a sync downloads a block before
+   * and after its scan. The next held request shows nothing, because it leaves before the scan.
+   */
+  async waitForSync(): Promise<void> {
+    await poll(() => this.#names.filter((name) => name.endsWith("/GetBlocks")).length).toBeGreaterThan(1);
   }
 
   /** Returns the requests since the last call. */
@@ -168,11 +173,10 @@ describe.skipIf(chromiumPath === undefined)("the web wallet", () => {
     let blocks = 0;
     const recordBlock = async () => {
       await both(({ traffic }) => traffic.settle());
-      const waits = new Map([paid, unpaid].map((user) => [user, user.traffic.waits]));
-      for (const { traffic } of waits.keys()) traffic.take();
+      for (const { traffic } of [paid, unpaid]) traffic.take();
       blocks++;
       await pay(paid, MOB);
-      await both((user) => poll(() => user.traffic.waits).toBeGreaterThan(waits.get(user) ?? 0));
+      await both(({ traffic }) => traffic.waitForSync());
       await both(({ traffic }) => traffic.settle());
       return { ifPaid: paid.traffic.take(), ifUnpaid: unpaid.traffic.take() };
     };
@@ -185,9 +189,8 @@ describe.skipIf(chromiumPath === undefined)("the web wallet", () => {
       }
       await both((user) => user.open(route));
       let seen = await recordBlock();
-      const isEqual = () => seen.ifPaid.length > 0 && String(seen.ifPaid) === String(seen.ifUnpaid);
+      const isEqual = () => String(seen.ifPaid) === String(seen.ifUnpaid);
       for (let round = 1; round < MAX_ROUNDS && !isEqual(); round++) seen = await recordBlock();
-      expect(seen.ifPaid, route).not.toEqual([]);
       expect.soft(seen.ifPaid, route).toEqual(seen.ifUnpaid);
     }
     await both((user) => user.expectOpenOfferAndPayment());
