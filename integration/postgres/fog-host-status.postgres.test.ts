@@ -1,6 +1,6 @@
 /** Runs a Fog host with two token secrets, through frozen enclaves, failing WAL archiving and a database outage. */
 import { execFileSync } from "node:child_process";
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";
@@ -79,6 +79,13 @@ test.skipIf(!hasPostgres())("a host accepts two secrets, and reports each failur
   rmSync(files.rootKey);
   expect(await readMetrics()).toMatch(/^fog_root_key_on_host\S* 0$/m);
   expect((await readStatus()).out).not.toContain("root key");
+
+  renameSync(files.sealRoot, join(parent, "moved"));
+  expect(await readStatus()).toMatchObject({
+    status: 3,
+    out: expect.stringContaining("cannot read its ingress keys after a restart"),
+  });
+  renameSync(join(parent, "moved"), files.sealRoot);
 
   // The running host keeps its secrets, so the file now selects only the tokens that the status sends.
   for (const [secrets, answer] of [
