@@ -119,8 +119,8 @@ export class KeepAliveSessionManager extends Http2SessionManager {
 }
 
 /**
- * Yields a response's body. If the whole response arrives before the first read, the iterator of Node.js 24.24 mistakes
- * the closed HTTP/2 stream for a truncated one, and throws "Premature close".
+ * Yields a response's body. If the whole response arrives before the first read, the iterator of Node.js 26.10 mistakes
+ * the closed HTTP/2 stream for a truncated one, and throws "Premature close". Node.js 26.15 does not.
  */
 async function* readResponse(stream: ClientHttp2Stream): AsyncGenerator<Uint8Array, undefined> {
   const isBuffered = stream.closed && stream.readable && stream.rstCode === constants.NGHTTP2_NO_ERROR;
