@@ -1,6 +1,6 @@
 /** Runs a Fog host with two token secrets, through frozen enclaves, failing WAL archiving and a database outage. */
 import { execFileSync } from "node:child_process";
-import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";
@@ -80,12 +80,14 @@ test.skipIf(!hasPostgres())("a host accepts two secrets, and reports each failur
   expect(await readMetrics()).toMatch(/^fog_root_key_on_host\S* 0$/m);
   expect((await readStatus()).out).not.toContain("root key");
 
-  renameSync(files.sealRoot, join(parent, "moved"));
-  expect(await readStatus()).toMatchObject({
-    status: 3,
-    out: expect.stringContaining("cannot read its ingress keys after a restart"),
-  });
-  renameSync(join(parent, "moved"), files.sealRoot);
+  const sealRoot = readFileSync(files.sealRoot);
+  for (const lose of [rmSync, (file: string) => writeFileSync(file, new Uint8Array(32))]) {
+    lose(files.sealRoot);
+    await waitForStatus(3);
+    expect((await readStatus()).out).toContain("cannot read its ingress keys after a restart");
+    writeFileSync(files.sealRoot, sealRoot);
+    await waitForStatus(0);
+  }
 
   // The running host keeps its secrets, so the file now selects only the tokens that the status sends.
   for (const [secrets, answer] of [

@@ -1,2 +1,3 @@
 export { checkManifest, readManifest } from "./gramine/check-manifest.ts";
 export { deriveLimits } from "./gramine/enclave-size.ts";
+export { readSealRoot } from "./host/seal-root.ts";

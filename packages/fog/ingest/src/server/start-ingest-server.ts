@@ -42,6 +42,7 @@ import { startTrustedHalf } from "./start-enclave.ts";
 import { StateFile } from "./state-file.ts";
 
 const KEY_RECORDS_INTERVAL_MS = 1_000;
+const STATE_FILE_INTERVAL_MS = 1_000;
 const LEASE_TIMEOUT_MS = 15_000;
 const HEARTBEATS_PER_TIMEOUT = 15;
 
@@ -209,6 +210,13 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
     new PeriodicTask(syncRecords, {
       name: "ingress key records",
       intervalMs: KEY_RECORDS_INTERVAL_MS,
+      logger,
+    }),
+  );
+  parts.use(
+    new PeriodicTask(async () => file?.recreateIfMissing(logger), {
+      name: "state file",
+      intervalMs: STATE_FILE_INTERVAL_MS,
       logger,
     }),
   );

@@ -1,8 +1,8 @@
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
 import { TestCluster } from "../testing/test-cluster.ts";
-import { StateFile } from "./state-file.ts";
+import { decodeStateFile, StateFile } from "./state-file.ts";
 
 test("moves a state file aside only if its unpublished key is rejected, and never overwrites an earlier backup", async () => {
   await using cluster = await TestCluster.create();
@@ -20,4 +20,16 @@ test("moves a state file aside only if its unpublished key is rejected, and neve
     await (await cluster.start("server"))[Symbol.asyncDispose]();
   }
   expect([".bak", ".bak.2"].map((suffix) => readFileSync(file.path + suffix))).toEqual(rejected);
+});
+
+test("a running server recreates its deleted state file, also after a restart", async () => {
+  await using cluster = await TestCluster.create();
+  const path = cluster.stateFile("server");
+  for (let start = 0; start < 2; start++) {
+    await using _server = await cluster.start("server");
+    await expect.poll(() => existsSync(path)).toBe(true);
+    const { sealedIngressKey } = decodeStateFile(new Uint8Array(readFileSync(path)), path);
+    rmSync(path);
+    await expect.poll(() => new StateFile(path).read()).toMatchObject({ sealedIngressKey });
+  }
 });

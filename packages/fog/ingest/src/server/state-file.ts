@@ -49,6 +49,8 @@ export function decodeStateFile(bytes: Uint8Array, name: string): SavedState {
 export class StateFile {
   readonly path: string;
   #newest: Uint8Array | undefined;
+  /** The contents that were last read or written. */
+  #stored: Uint8Array | undefined;
   #written: Promise<void> = Promise.resolve();
 
   constructor(path: string) {
@@ -72,7 +74,8 @@ export class StateFile {
   /** Returns the saved state, or undefined if the file is missing. Throws if it is unusable. */
   read(): SavedState | undefined {
     if (!existsSync(this.path)) return undefined;
-    return decodeStateFile(new Uint8Array(readFileSync(this.path)), this.path);
+    this.#stored = new Uint8Array(readFileSync(this.path));
+    return decodeStateFile(this.#stored, this.path);
   }
 
   /** Returns an unused `.bak` path. An earlier backup may hold the only copy of a key, so later ones are numbered. */
@@ -89,6 +92,7 @@ export class StateFile {
 
   /** Renames the file to `.bak`, so that it does not block the next start. */
   putAside(logger: Logger): void {
+    this.#stored = undefined;
     try {
       renameWithRetrySync(this.path, this.#findBackupPath());
     } catch (error) {
@@ -109,8 +113,22 @@ export class StateFile {
     this.#written = this.#written.then(async () => {
       const bytes = this.#newest;
       this.#newest = undefined;
-      if (bytes !== undefined) await writeFileAtomically(this.path, bytes, { secret: true });
+      if (bytes === undefined) return;
+      await writeFileAtomically(this.path, bytes, { secret: true });
+      this.#stored = bytes;
     });
     return this.#written;
+  }
+
+  /** Writes the file again if it has been deleted, because a crash would then lose the key. @throws the system's error */
+  recreateIfMissing(logger: Logger): Promise<void> {
+    const recreated = this.#written.then(async () => {
+      if (this.#stored === undefined || existsSync(this.path)) return;
+      await writeFileAtomically(this.path, this.#stored, { secret: true });
+      logger.warn({ file: this.path }, "recreated the state file, which had been deleted");
+    });
+    // The caller receives the error, which must not fail later writes.
+    this.#written = recreated.catch(() => {});
+    return recreated;
   }
 }

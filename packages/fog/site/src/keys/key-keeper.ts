@@ -5,7 +5,8 @@
  */
 
 import { existsSync, rmSync } from "node:fs";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { readSealRoot } from "@mobilecoin-ts/enclave/internal";
 import { IngestClient, IngestError, type IngestServer, isOutstanding } from "@mobilecoin-ts/fog-ingest";
 import { readKeys } from "@mobilecoin-ts/fog-ingest/internal";
 import { type IngressKeyRecord, RecoveryError } from "@mobilecoin-ts/recovery";
@@ -65,6 +66,8 @@ export class KeyKeeper implements AsyncDisposable {
   /** The state files that a server has rejected, with the reasons. They are tried again after a restart. */
   readonly #unusable = new Map<number, string>();
   #sealed: readonly SealedKey[] = [];
+  /** The sealing key with which the simulated enclaves started. */
+  #sealRoot: Uint8Array | undefined;
   #found: KeyProblem[] = [];
   #offer: IngestServer | undefined;
   #privatePort: AsyncDisposable | undefined;
@@ -139,6 +142,7 @@ export class KeyKeeper implements AsyncDisposable {
     if (existsSync(firstStartFile)) await this.#createFirstKey();
     else await this.#activateUnleasedKeys();
     await this.#stopUnneededServers();
+    this.#checkSealRoot();
     await this.#announce(all?.find((host) => host.address === address));
 
     for (const { message, advice } of this.#found) {
@@ -248,6 +252,20 @@ export class KeyKeeper implements AsyncDisposable {
     }
     // Without any server, no metric would show that a key is missing.
     if (running.size === 0 && !this.isReady) await this.#startSpare();
+  }
+
+  /** Reports if simulated enclaves could not unseal their keys again. They read the sealing key only when they start. */
+  #checkSealRoot(): void {
+    const { enclave } = this.options.server;
+    const hasKey = this.#sealed.some(({ slot, use }) => use === "needed" && this.slots.running.has(slot));
+    if (enclave.kind === "gramine" || !hasKey) return;
+    const stored = readSealRoot(enclave.sealFolder);
+    this.#sealRoot ??= stored;
+    if (stored && this.#sealRoot && equalBytes(stored, this.#sealRoot)) return;
+    this.#report(
+      `the sealing key in ${enclave.sealFolder} is missing or has changed, so this host cannot read its ingress keys after a restart`,
+      "copy it from the host's backup before you restart; see Lost keys in docs/operators/fog-maintenance.md",
+    );
   }
 
   async #announce(stored: Host | undefined): Promise<void> {

@@ -5,6 +5,7 @@ import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { EnclaveError } from "../error.ts";
 
 const LENGTH = 32;
+const FILE = "seal-root";
 
 /**
  * Returns the key that simulates the CPU's sealing key on this machine. The key file is created on first use and is
@@ -14,18 +15,25 @@ const LENGTH = 32;
  * @throws EnclaveError `StartFailed` if the existing file is not a valid seal root.
  */
 export function loadOrCreateSealRoot(directory: string): Uint8Array {
-  const file = join(directory, "seal-root");
+  const file = join(directory, FILE);
   if (!existsSync(file)) {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     // If two processes race, both use the file that was created first.
     writeFileAtomicallySync(file, systemRandom(LENGTH), { secret: true, exclusive: true });
   }
-  const root = new Uint8Array(readFileSync(file));
-  if (root.length !== LENGTH) {
+  const root = readSealRoot(directory);
+  if (root === undefined) {
     throw new EnclaveError(
       "StartFailed",
       `${file} is not a valid seal root; restore it, or remove it and everything that was sealed with it`,
     );
   }
   return root;
+}
+
+/** Returns the key in a directory, or undefined if its file is missing or is not a valid seal root. */
+export function readSealRoot(directory: string): Uint8Array | undefined {
+  const file = join(directory, FILE);
+  const root = existsSync(file) ? new Uint8Array(readFileSync(file)) : undefined;
+  return root?.length === LENGTH ? root : undefined;
 }

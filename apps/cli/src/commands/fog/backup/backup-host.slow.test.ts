@@ -34,7 +34,7 @@ test("a backup has every file that fog.toml names, and GNU tar can read it", asy
 
 test("a backup has only the listed files, and names the others", async () => {
   const { files, backup, parent } = await prepareHost();
-  const own = ["keys/server-0.enclave", "keys/server-0.bak", "keys/server-12.bak.20", "keys/seal/seal-root"];
+  const own = ["keys/server-0.enclave", "keys/server-0.bak", "keys/server-12.bak.20"];
   const unknown = [
     "notes.txt",
     "keys/server-0.old",
@@ -63,7 +63,7 @@ test("a backup has only the listed files, and names the others", async () => {
       ...own,
       ...certificates.map((name) => `certificates/${name}`),
       ...["fog.toml", "identity.json", "network.json", "wallets.json", "token", "enclaves.lock.json"],
-      ...["keys/server-0", "keys/first-start"],
+      ...["keys/server-0", "keys/first-start", "keys/seal/seal-root"],
     ].sort(),
   );
   const omitted = [...unknown, ".git", "data", "drive", "certificates/root.key"].map((name) =>

@@ -13,7 +13,7 @@ import type { SiteConfig } from "../site/site-config.ts";
 import { listSiteFiles, type SiteFiles } from "../site/site-files.ts";
 import { type Entries, formatArchive, LOCK, parseArchive, readArchive, readConfig } from "./archive.ts";
 import { locateEntry, nameEntry } from "./entry-paths.ts";
-import { findLostKeys } from "./lost-keys.ts";
+import { findLostKeys, hasIngressKey, lacksSealingKey } from "./lost-keys.ts";
 import { findOfflineKey } from "./offline-keys.ts";
 import { type HostSnapshot, readHost, resolveLinks } from "./read-host.ts";
 
@@ -54,6 +54,11 @@ export async function backUpHost(path: string, directory: string): Promise<strin
         advice:
           "recover the keys from the earlier backup; see Lost keys in docs/operators/fog-maintenance.md",
       },
+    );
+  if (lacksSealingKey(entries, files))
+    throw new CliError(
+      `${files.sealRoot} is missing or damaged, so ${path} cannot restore this host's ingress keys`,
+      { advice: "copy that file from an earlier backup; see Lost keys in docs/operators/fog-maintenance.md" },
     );
 
   const count = [...entries.values()].filter(({ bytes }) => bytes).length;
@@ -124,7 +129,7 @@ function describeGaps({ config, entries, invalidManifests }: HostSnapshot, files
     (manifest) =>
       `Warning: ${manifest} is not a valid manifest, so the backup lacks the files that it measures.`,
   );
-  if (![...entries.keys()].some((name) => name.startsWith("keys/server-")))
+  if (!hasIngressKey(entries, files))
     notes.push("Note: this host has no ingress key. Back it up again once it has started and has one.");
   if (config.database === undefined && entries.has(nameEntry(files.directory, files.database)))
     notes.push("Note: the backup includes this trial's embedded database, which cannot be downloaded again.");

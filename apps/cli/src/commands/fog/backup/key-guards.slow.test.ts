@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import fs, { readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
+import fs, { readdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -36,6 +36,22 @@ test("each earlier backup with a lost key is kept, and the command fails once", 
   expect(kept.map((path) => statSync(path).mode & 0o777)).toEqual([0o600, 0o600]);
 });
 
+test("a backup without a sealing key fails under any name, if simulated enclaves have sealed a key", async () => {
+  const { files, backup } = await prepareHost();
+  const backUp = (name: string) => backUpHost(`${backup}.${name}`, files.directory);
+  write(files.sealRoot, "");
+  await expect(backUp("empty")).rejects.toThrow("cannot restore this host's ingress keys");
+  rmSync(files.sealRoot);
+  await expect(backUp("missing")).rejects.toThrow("cannot restore this host's ingress keys");
+  expect(listNames(`${backup}.missing`)).toContain("keys/server-0");
+
+  renameSync(join(files.keys, "server-0"), join(files.keys, "server-0.enclave"));
+  expect(await backUp("new")).toContain("this host has no ingress key");
+  write(join(files.keys, "server-0"), "a key that SGX has sealed");
+  rmSync(files.attestation, { recursive: true });
+  expect(await backUp("sgx")).not.toContain("no ingress key");
+});
+
 test("the earlier backup stays in place if it cannot be kept", async () => {
   const { files, backup } = await prepareHost();
   await backUpHost(backup, files.directory);
@@ -53,9 +69,9 @@ test("the earlier backup stays in place if the storage returns other data", asyn
   const before = readFileSync(backup);
   write(join(files.keys, "server-1"), "a rotated key");
 
-  const { renameSync } = fs;
+  const { renameSync: original } = fs;
   const rename = vi.spyOn(fs, "renameSync").mockImplementation((from, to) => {
-    renameSync(from, to);
+    original(from, to);
     if (`${to}`.endsWith(".unverified")) fs.truncateSync(to, 512);
   });
   syncBuiltinESMExports();

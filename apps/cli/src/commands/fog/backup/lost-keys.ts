@@ -6,6 +6,7 @@ import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
 import { DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { readSealRoot } from "@mobilecoin-ts/enclave/internal";
 import { decodeStateFile } from "@mobilecoin-ts/fog-ingest/internal";
 import type { SiteFiles } from "../site/site-files.ts";
 import type { Entries } from "./archive.ts";
@@ -41,6 +42,16 @@ export function findLostKeys(earlier: Entries, current: Entries, files: SiteFile
   // An archive that was created with tar may have the last copy of the root key.
   if (earlier.has(toName(files.rootKey)) && !existsSync(files.rootKey)) lost.push(toName(files.rootKey));
   return lost;
+}
+
+export function hasIngressKey(entries: Entries, files: SiteFiles): boolean {
+  return listIngressKeys(entries, nameEntry(files.directory, files.keys)).length > 0;
+}
+
+/** Returns whether a host with simulated enclaves has ingress keys, but no sealing key that could open them. */
+export function lacksSealingKey(entries: Entries, files: SiteFiles): boolean {
+  const isSimulated = entries.has(nameEntry(files.directory, files.attestation));
+  return isSimulated && hasIngressKey(entries, files) && readSealRoot(files.seal) === undefined;
 }
 
 function hasSecret(bytes: Buffer): boolean {

@@ -119,7 +119,10 @@ function checkDestination(plan: Plan, files: SiteFiles): void {
   if (conflicts.length + foreign.length > 0)
     throw new CliError(
       `nothing was restored, because these existing files differ from the archive: ${[...conflicts, ...foreign].join(", ")}`,
-      { advice: "move them away, and repeat this command" },
+      {
+        advice:
+          "move them away, repeat this command, and put back any that are newer, such as a renewed TLS certificate",
+      },
     );
 }
 

@@ -156,7 +156,7 @@ async function checkUnused(
   throw new CliError(
     "this database already belongs to a Fog, whose users' addresses would not work with a new authority",
     {
-      advice: `${JOIN_ADVICE}, or pass its authority with --report-chain and --report-key`,
+      advice: `${JOIN_ADVICE}, or pass its authority with --report-chain and --report-key; a new Fog needs an empty database`,
     },
   );
 }

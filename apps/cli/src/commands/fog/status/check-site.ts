@@ -19,8 +19,8 @@ import { checkClock } from "./check-clocks.ts";
 import { checkFailover } from "./check-failover.ts";
 import { checkHost, type HostResult, THIS_HOST } from "./check-host.ts";
 import { checkImpairments, postponeRestore, qualifyAnswer } from "./check-impairments.ts";
-import { checkRootKey, checkSealingKey } from "./check-key-files.ts";
 import { listExpiries, listUsage } from "./check-limits.ts";
+import { checkRootKey } from "./check-root-key.ts";
 import { readReferenceClocks } from "./read-clocks.ts";
 import type { Answer, SiteStatus } from "./site-status.ts";
 
@@ -97,7 +97,6 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
   const failover = checkFailover(findings, host, site.database === undefined);
   const isPractice = site.database === undefined || site.url.startsWith("insecure-");
   const notes = checkRootKey(findings, site.files.rootKey, isPractice);
-  if (site.enclaves.ingest.sealFolder !== undefined) checkSealingKey(findings, site.files);
   const syncAnswer = qualifyAnswer(sync, impaired);
   findings.redact((message) => check.secrets?.hide(message) ?? message);
   const status: SiteStatus = {

@@ -14,6 +14,7 @@ export async function prepareHost() {
   const { parent, options, files } = await prepareSite();
   await initSite(options);
   write(join(files.keys, "server-0"), "a sealed key");
+  write(files.sealRoot, new Uint8Array(32));
   const backup = join(parent, "storage/host.tar");
   mkdirSync(dirname(backup));
 
