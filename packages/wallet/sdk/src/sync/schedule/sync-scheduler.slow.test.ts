@@ -20,6 +20,7 @@ import { MemoryServer, networkOf } from "../../testing/memory-server.ts";
 import { FEE, MOB } from "../../testing/people.ts";
 import type { EventOptions } from "../../wallet/event-stream.ts";
 import { openWallet } from "../../wallet/open-wallet.ts";
+import type { OpenWallet } from "../../wallet/opened-wallet.ts";
 import { WalletCore } from "../../wallet/wallet-core.ts";
 
 type Respond = (blockCount: bigint) => Promise<bigint>;
@@ -156,6 +157,13 @@ async function follow(
     );
   };
   return { wallet, account, memory, server, fog, holds, syncs, problems, addBlock, payInVain, countCalls };
+}
+
+/** Starts a sync, and aborts it at its first request. */
+async function abortSync(wallet: OpenWallet, server: MemoryServer): Promise<void> {
+  const caller = new AbortController();
+  server.onCall = () => caller.abort();
+  await expect(wallet.sync({ signal: caller.signal })).rejects.toThrow("aborted");
 }
 
 test("an idle wallet is quiet, keeps its local updates, and leaves nothing running when it closes", async () => {
@@ -334,9 +342,7 @@ test.for(["adds a subaddress", "aborts its own sync"])(
     syncAndCompare.mockImplementationOnce(async function (this: WalletCore, options) {
       await sync?.call(this, options);
       if (action === "adds a subaddress") return wallet.trackSubaddresses(7n);
-      const caller = new AbortController();
-      server.onCall = () => caller.abort();
-      await expect(wallet.sync({ signal: caller.signal })).rejects.toThrow("aborted");
+      await abortSync(wallet, server);
     });
     addBlock();
     await advance(6);
@@ -593,6 +599,47 @@ describe("if Fog ledger sends contents", () => {
     fog.view++;
     await advance(1);
     expect(wallet.snapshot.balance().total).toBe(2n);
+  });
+
+  test.for(["adds a subaddress", "aborts a sync"])(
+    "a wallet keeps its held request if the app %s, and sees the next blocks immediately",
+    async (action) => {
+      const { wallet, server, fog, addBlock, listFogCalls } = await followContents();
+      for (let block = 2n; block < 6n; block++) {
+        addBlock();
+        await advance(1);
+        expect([wallet.snapshot.balance().total, fog.held]).toEqual([block, 1]);
+        if (action === "adds a subaddress") wallet.trackSubaddresses(block);
+        else await abortSync(wallet, server);
+      }
+
+      await advance(6);
+      server.calls.length = 0;
+      addBlock();
+      await advance(1);
+      expect([wallet.snapshot.balance().total, listFogCalls()]).toEqual([6n, []]);
+    },
+  );
+
+  test("a wallet follows without delay once it has recovered from a failed sync", async () => {
+    const page = Object.assign(new EventTarget(), { visibilityState: "visible" });
+    vi.stubGlobal("document", page);
+    const { wallet, server, problems, addBlock, listFogCalls } = await followContents();
+    server.onCall = (method) => {
+      if (method === "Query") throw new ConnectError("broken", Code.InvalidArgument);
+    };
+    for (page.visibilityState of ["hidden", "visible"]) page.dispatchEvent(new Event("visibilitychange"));
+    await advance(1);
+    expect(problems).toHaveLength(1);
+    server.onCall = () => {};
+    await advance(6);
+
+    server.calls.length = 0;
+    for (let block = 2n; block < 8n; block++) {
+      addBlock();
+      await advance(1);
+      expect([wallet.snapshot.balance().total, listFogCalls()]).toEqual([block, []]);
+    }
   });
 
   test("an explicit sync finds a block that has not been announced", async () => {

@@ -23,7 +23,7 @@ export interface ScheduledWallet {
   readonly blocks: BlockWatcher;
   /** Returns the synced block count, or undefined if the latest sync failed. */
   readonly readSyncedCount: () => BlockCount | undefined;
-  /** Returns whether the wallet must query Fog even without a new block. Only a failure is a reason to slow down. */
+  /** Returns whether the wallet must query Fog even without a new block. Announcements still bring that query forward. */
   readonly isSyncNeeded: () => boolean;
   /** Syncs, and reports a failure instead of throwing it. */
   readonly sync: () => Promise<void>;
@@ -100,22 +100,22 @@ export class SyncScheduler {
     startedAt: number,
     minMs: number,
   ): Promise<BlockCount | undefined> {
-    const { blocks, clock, onIdle, isSyncNeeded } = this.#wallet;
+    const { blocks, clock, onIdle, readSyncedCount, isSyncNeeded } = this.#wallet;
     // A timer can fire slightly before the clock has advanced by its delay.
     let sleptMs = 0;
     while (!this.#stop.aborted && !this.#isWoken) {
       this.#sleep = new AbortController();
       const { interval, mayHold } = await this.#untilStopped(this.#activity.readPace());
-      const holds = mayHold && synced !== undefined && !isSyncNeeded();
+      const holds = mayHold && synced !== undefined && readSyncedCount() !== undefined;
       if (holds) blocks.watch(synced, this);
       else blocks.unwatch(this);
 
       const hasBlock = holds && blocks.announced > synced;
-      const isCurrent = holds && !hasBlock && blocks.isHolding;
+      const isCurrent = holds && !hasBlock && blocks.isHolding && !isSyncNeeded();
       const quietMs = isCurrent ? MAX_QUIET_MS : interval;
+      // Following needs no queries, so it needs no caution either. The watcher sets its pace.
+      if (hasBlock && minMs === 0 && this.#hasContents()) return blocks.announced;
       const isQuick = hasBlock && clock.now() >= this.#cautiousUntil;
-      // Following needs no queries, and the watcher sets its pace.
-      if (isQuick && minMs === 0 && this.#hasContents()) return blocks.announced;
       const pauseMs = isQuick ? Math.min(interval, ANNOUNCED_INTERVAL_MS) : interval;
       const dueMs = hasBlock ? Math.max(Math.round((1 - this.#credit) * pauseMs), minMs) : quietMs;
       const waitedMs = Math.max(sleptMs, clock.now() - startedAt);
