@@ -389,12 +389,38 @@ test("a page that comes back online syncs immediately", async () => {
 });
 
 /** Applies a browser's connection limit, with a lock that is always free. */
-function enterBrowser(): void {
+/** Returns the origin's lock on held requests, which a test can give to another tab. */
+function enterBrowser() {
   vi.stubGlobal("location", {});
-  const request = (_name: string, _options: object, run: (lock: object) => unknown) => run({});
+  const slot = { isTaken: false };
+  const request = (_name: string, _options: object, run: (lock: object | null) => unknown) =>
+    run(slot.isTaken ? null : {});
   vi.stubGlobal("navigator", { locks: { request } });
   vi.spyOn(HttpRequests.prototype, "isInBrowser").mockReturnValue(true);
+  return slot;
 }
+
+test.for([true, false])(
+  "a browser's wallet polls while another tab has taken over the held request (contents: %s)",
+  async (hasContents) => {
+    const slot = enterBrowser();
+    const { wallet, fog, syncs, addBlock } = await follow();
+    if (hasContents) fog.contents.send = (response) => response;
+    await advance(56);
+    slot.isTaken = true;
+    for (let block = 2n; block < 5n; block++) {
+      addBlock();
+      await advance(6);
+      expect([wallet.snapshot.balance().total, fog.held]).toEqual([block, 0]);
+    }
+
+    slot.isTaken = false;
+    await advance(35);
+    syncs.length = 0;
+    await advance(30);
+    expect([syncs, fog.held]).toEqual([[], 1]);
+  },
+);
 
 // The first turn is Fog view's, and each turn lasts 25 seconds.
 test.for([
