@@ -76,6 +76,8 @@ describe.skipIf(chromiumPath === undefined)("the web wallet on a slow network", 
           ?.replace(",", ""),
       );
     await wallet.go("/pay/swap/new");
+    // An offer of MOB would reserve the only coin that the later tests can spend.
+    await page.getByLabel("Token").first().selectOption("eUSD");
     await typeInto(page.getByRole("textbox", { name: "You give" }), "50");
     await typeInto(page.getByRole("textbox", { name: "You receive" }), "1");
     await wallet.submitForReview();

@@ -13,7 +13,7 @@ const UNMASKED_STORIES = [
   /^(?:ui|explorer|tour|rates)\//,
   /^pay\/(?:request|review|password|merge)/,
   /^gifts\/(?:new-review|claim|welcome)/,
-  /^swaps\/(?:new-review|take)/,
+  /^swaps\/(?:new-review|new-below-fee|take)/,
   /^payments\/(?:sending|not-sent|ready|rejected|proof-rejected|cancel-review)$/,
 ];
 
