@@ -75,10 +75,16 @@ export class Deployment implements Disposable {
     return (await this.#operator.follow(procedure, inputs)).output;
   }
 
-  /** Replaces the manual's ports, including those that a loop over the three nodes writes as `470$N`. */
+  /** Replaces the manual's ports, including those that a loop over the four nodes writes as `470$N` or `471{1,2,3,4}`. */
   mapPorts(text: string): string {
     return text
-      .replace(/\b(47\d)\$N/g, (_, prefix) => `$((N == 1 ? ${prefix}1 : N == 2 ? ${prefix}2 : ${prefix}3))`)
+      .replace(/\S*471\{1,2,3,4\}\S*/g, (word) =>
+        [1, 2, 3, 4].map((node) => word.replace(/\{.*\}/, `${node}`)).join(" "),
+      )
+      .replace(
+        /\b(47\d)\$N/g,
+        (_, prefix) => `$((N == 1 ? ${prefix}1 : N == 2 ? ${prefix}2 : N == 3 ? ${prefix}3 : ${prefix}4))`,
+      )
       .replace(MANUAL_PORTS.pattern, (port) => String(this.#ports[Number(port) - MANUAL_PORTS.first]));
   }
 
@@ -89,8 +95,8 @@ export class Deployment implements Disposable {
   /** Runs a step. A server step becomes a unit with the shell's variables, or one unit per node if it is a loop. */
   run({ isServer, commands }: Step): Promise<void> {
     if (!isServer) return this.shell(commands);
-    const [, body] = /^for N in 1 2 3; do (.*) & done/.exec(commands) ?? [];
-    const scripts = body === undefined ? [commands] : [1, 2, 3].map((node) => `N=${node}\n${body}`);
+    const [, body] = /^for N in 1 2 3 4; do (.*) & done/.exec(commands) ?? [];
+    const scripts = body === undefined ? [commands] : [1, 2, 3, 4].map((node) => `N=${node}\n${body}`);
     const units = scripts.map((script) => this.#addUnit(script)).join(" ");
     return this.shell(`for UNIT in ${units}; do export -p > units/$UNIT.env; done\nsystemctl start ${units}`);
   }

@@ -17,6 +17,7 @@ import { installCommand, type Release } from "../../testkit/cli/terminal.ts";
 import { otherCommit } from "../../testkit/commits/other-commit.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { Deployment } from "./deployment.ts";
+import { FOG_FLAGS, startIngestCluster, startSeparateFog } from "./separate-fog.ts";
 import { Traffic, WALLET_PORTS } from "./traffic.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -26,12 +27,10 @@ const { version, commit } = RELEASES.findLast((release) => hasOtherIngestEnclave
 const MC_USER_CAPACITY = "65536";
 const UPGRADE = "../upgrading.md";
 const NETWORK = "wallets.json";
-const NODE_NAMES = ["node1", "node2", "node3"];
-const NODE_URIS = [4711, 4712, 4713].map((port) => `insecure-mc://localhost:${port}/`);
-/** The flags with which the first hour describes its network. */
-const DESCRIBE = `--name Example --chain-id example --development-root attestation/development-root.pem
-  --node ${NODE_URIS.join(" ")} --fog-report insecure-fog://localhost:4622 --fog-authority root.pem
-  --fog-view insecure-fog-view://localhost:4655/ --fog-ledger insecure-fog-ledger://localhost:4660/`;
+const NODE_NAMES = ["node1", "node2", "node3", "node4"];
+const NODE_URIS = [4711, 4712, 4713, 4714].map((port) => `insecure-mc://localhost:${port}/`);
+/** The flags that describe the network to wallets. */
+const DESCRIBE = `--name Example --chain-id example --development-root attestation/development-root.pem --node ${NODE_URIS.join(" ")} ${FOG_FLAGS}`;
 
 test(`an upgrade from release ${version} loses and repeats no payment`, { timeout: 1_800_000 }, async ({
   skip,
@@ -48,10 +47,9 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
     AWS_EC2_METADATA_DISABLED: "true",
     HOME: directory,
     MC_USER_CAPACITY,
-    DATABASE_URL: fogDatabase.url,
     MC_WALLET_DATABASE_URL: walletDatabase.url,
   });
-  await bringUp(deployment, previous);
+  await bringUp(deployment, previous, fogDatabase.url);
   await using traffic = new Traffic(deployment);
   await traffic.start();
   const checkProgress = async (after: string) => {
@@ -77,7 +75,7 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   await follow(`${UPGRADE}#prepare`, {
     RELEASE: "v2",
     TRUSTED: "trusted.json",
-    WATCHER_TRUSTED: "trusted-identities.json",
+    WATCHER_TRUSTED: "trusted.json",
     NETWORK,
     DESCRIBE: deployment.mapPorts(DESCRIBE),
     WATCHER: "watcher",
@@ -85,7 +83,7 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
     STANDBY: "wallet2",
   });
   await follow(`${UPGRADE}#upgrade-the-view-ledger-and-report-servers`, { DATABASE_URL, NAME: "fog" });
-  await startSecondCluster(deployment);
+  await startIngestCluster(deployment, { ingest3: 4636, ingest4: 4637 });
   const cluster = listIngestUris(4646, 4647);
   await follow(`${UPGRADE}#replace-the-ingest-cluster`, {
     OLD: listIngestUris(4641, 4642).join(),
@@ -129,17 +127,6 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   );
   expect(JSON.parse(readFileSync(join(directory, "missed.json"), "utf8"))).toEqual([]);
 });
-
-/** Starts the units `ingest3` and `ingest4` with the first cluster's settings. */
-async function startSecondCluster(deployment: Deployment): Promise<void> {
-  for (const [name, port] of Object.entries({ ingest3: 4636, ingest4: 4637 })) {
-    const commands = `export MC_PEERS=insecure-igp://localhost:4636/,insecure-igp://localhost:4637/
-mobilecoin fog-ingest-server --local-node-id localhost:${port} --peer-listen-uri insecure-igp://127.0.0.1:${port}/ \\
-  --client-listen-uri insecure-fog-ingest://127.0.0.1:${port + 10}/ --state-file ${name}.state \\
-  --enclave-mode worker --development-root attestation --seal-folder ${name}.seal`;
-    await deployment.run({ isServer: true, commands });
-  }
-}
 
 /** Stops all nodes and starts them with the new enclave. Every operator completes a step before the next one starts. */
 async function upgradeNodes(deployment: Deployment, waitForPayment: () => Promise<void>): Promise<void> {
@@ -185,13 +172,17 @@ function hasOtherIngestEnclave(release: string): boolean {
   return JSON.parse(lock).bundles["fog-ingest"].sha256 !== readSourceLock().bundles["fog-ingest"]?.sha256;
 }
 
-/** Follows a release's first hour, but replaces its wallets with a service and a standby on PostgreSQL. */
-async function bringUp(deployment: Deployment, release: Release): Promise<void> {
+/** Follows a release's first hour, but runs Fog as separate servers, and a wallet service with a standby on PostgreSQL. */
+async function bringUp(deployment: Deployment, release: Release, fogDatabaseUrl: string): Promise<void> {
   const manual = join(release.directory, "docs/operators");
   for (const step of readFirstHour(manual)) {
-    if (step.commands.includes("mobilecoin wallet-service")) break;
+    if (step.commands.includes("mobilecoin fog run")) break;
     await deployment.run(step);
   }
+  await startSeparateFog(deployment, fogDatabaseUrl);
+  await deployment.shell(
+    `mobilecoin network describe ${DESCRIBE} --trusted-identities trusted.json > ${NETWORK}`,
+  );
   for (const port of WALLET_PORTS) {
     await deployment.run({
       isServer: true,
