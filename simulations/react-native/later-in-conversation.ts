@@ -255,7 +255,8 @@ async function replaceWallet({ alice, bob, accounts, devnet, bobsScript }: Story
   await alice.capture("review-replaced");
   await alice.seeButtons(AT.oldRequest);
   await alice.seeBubble(AT.oldRequest + 1, "Failed", "9 MOB");
-  await alice.seeButtons(AT.oldRequest + 1, "Cancel payment");
+  // A retry would pay the new wallet.
+  await alice.seeButtons(AT.oldRequest + 1, "Retry", "Cancel payment");
   await alice.seeBubble(AT.pending, "Paid", "11 MOB");
 
   await review(alice, "14");
