@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import fs, { readdirSync, readFileSync, renameSync, rmSync, statSync, symlinkSync } from "node:fs";
+import fs, { readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -45,7 +45,7 @@ test("a backup without a sealing key fails under any name, if simulated enclaves
   await expect(backUp("missing")).rejects.toThrow("cannot restore this host's ingress keys");
   expect(listNames(`${backup}.missing`)).toContain("keys/server-0");
 
-  renameSync(join(files.keys, "server-0"), join(files.keys, "server-0.enclave"));
+  fs.renameSync(join(files.keys, "server-0"), join(files.keys, "server-0.enclave"));
   expect(await backUp("new")).toContain("this host has no ingress key");
   write(join(files.keys, "server-0"), "a key that SGX has sealed");
   rmSync(files.attestation, { recursive: true });
@@ -69,9 +69,9 @@ test("the earlier backup stays in place if the storage returns other data", asyn
   const before = readFileSync(backup);
   write(join(files.keys, "server-1"), "a rotated key");
 
-  const { renameSync: original } = fs;
+  const { renameSync } = fs;
   const rename = vi.spyOn(fs, "renameSync").mockImplementation((from, to) => {
-    original(from, to);
+    renameSync(from, to);
     if (`${to}`.endsWith(".unverified")) fs.truncateSync(to, 512);
   });
   syncBuiltinESMExports();

@@ -44,6 +44,7 @@ export function findLostKeys(earlier: Entries, current: Entries, files: SiteFile
   return lost;
 }
 
+/** Returns whether the entries include an ingest server's state file or a copy of one. */
 export function hasIngressKey(entries: Entries, files: SiteFiles): boolean {
   return listIngressKeys(entries, nameEntry(files.directory, files.keys)).length > 0;
 }

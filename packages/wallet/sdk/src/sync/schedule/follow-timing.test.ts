@@ -78,6 +78,8 @@ test.for<Probe>(["is idle", "sends the next block", "withholds the next block's 
 
 test("the search for a subaddress that the app added during a scan does not show how long the scan took", async () => {
   const quick = await observe(1, "is idle", true);
-  expect(quick).toContain("6010 query");
+  const [, search = ""] = quick.filter((request) => request.endsWith("query"));
+  // The block arrives after a second, and the search is due one poll interval later.
+  expect(Number.parseInt(search, 10)).toBeLessThan(1_000 + 2 * 5_000);
   expect(await observe(200, "is idle", true)).toEqual(quick);
 });

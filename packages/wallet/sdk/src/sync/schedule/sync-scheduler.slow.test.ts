@@ -388,8 +388,7 @@ test("a page that comes back online syncs immediately", async () => {
   expect(syncs.at(-1)).toBe(41_000);
 });
 
-/** Applies a browser's connection limit, with a lock that is always free. */
-/** Returns the origin's lock on held requests, which a test can give to another tab. */
+/** Applies a browser's connection limit, and returns the origin's lock, which a test can assign to another tab. */
 function enterBrowser() {
   vi.stubGlobal("location", {});
   const slot = { isTaken: false };
@@ -648,14 +647,12 @@ describe("if Fog ledger sends contents", () => {
   );
 
   test("a wallet follows without delay once it has recovered from a failed sync", async () => {
-    const page = Object.assign(new EventTarget(), { visibilityState: "visible" });
-    vi.stubGlobal("document", page);
     const { wallet, server, problems, addBlock, listFogCalls } = await followContents();
     server.onCall = (method) => {
       if (method === "Query") throw new ConnectError("broken", Code.InvalidArgument);
     };
-    for (page.visibilityState of ["hidden", "visible"]) page.dispatchEvent(new Event("visibilitychange"));
-    await advance(1);
+    wallet.trackSubaddresses(7n);
+    await advance(5);
     expect(problems).toHaveLength(1);
     server.onCall = () => {};
     await advance(6);

@@ -23,7 +23,7 @@ export interface ScheduledWallet {
   readonly blocks: BlockWatcher;
   /** Returns the synced block count, or undefined if the latest sync failed. */
   readonly readSyncedCount: () => BlockCount | undefined;
-  /** Returns whether the wallet must query Fog even without a new block. Announcements still bring that query forward. */
+  /** Returns whether the wallet must query Fog even without a new block. If a block is announced, it queries without waiting for the next poll. */
   readonly isSyncNeeded: () => boolean;
   /** Syncs, and reports a failure instead of throwing it. */
   readonly sync: () => Promise<void>;
@@ -113,7 +113,7 @@ export class SyncScheduler {
       const hasBlock = holds && blocks.announced > synced;
       const isCurrent = holds && !hasBlock && blocks.isHolding && !isSyncNeeded();
       const quietMs = isCurrent ? MAX_QUIET_MS : interval;
-      // Following needs no queries, so it needs no caution either. The watcher sets its pace.
+      // Following sends no queries, so an earlier failure does not delay it. The watcher sets its pace.
       if (hasBlock && minMs === 0 && this.#hasContents()) return blocks.announced;
       const isQuick = hasBlock && clock.now() >= this.#cautiousUntil;
       const pauseMs = isQuick ? Math.min(interval, ANNOUNCED_INTERVAL_MS) : interval;
