@@ -94,6 +94,8 @@ export const expectedSchema = z.object({
   cancelling: paymentSchema.optional(),
   /** The contents of the directory `verified`, which a service wrote with `--verify-blocks`. */
   verified: verifiedSchema.optional(),
+  /** The contents of the file store `verifiedWallet`, which an SDK wallet wrote with `verifyBlocks: true`. */
+  verifiedWallet: z.object({ mnemonic: z.string(), firstBlock: z.string(), balance: z.string() }).optional(),
   payout: payoutSchema.optional(),
   /** The browser key store's `keyring` record, and the phrase that it encrypts. */
   keyStore: z.object({ keyring: z.hex(), password: z.string(), phrase: z.string() }).optional(),

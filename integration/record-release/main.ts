@@ -8,10 +8,13 @@ import { measureBundles, SIZES_FILE } from "../../testkit/package/bundle-sizes.t
 import { buildPackages } from "../../testkit/package/installed-package.ts";
 import { CHAT_DRAFTS_FILE, recordChatDrafts } from "./chat-drafts.ts";
 import { FOG_BACKUP_FILE, recordFogHost } from "./fog-host.ts";
+import { GIFTS_FILE, recordGifts } from "./gifts.ts";
 import { recordInterfaces } from "./interfaces.ts";
+import { KEYLESS_CALLS_FILE, recordKeylessCalls } from "./keyless-calls.ts";
 import { recordVectors, VECTORS_FILE } from "./ledger-vectors.ts";
 import { recordNetworkData } from "./network-data.ts";
 import { PROGRAMS_FILE, recordPrograms } from "./programs.ts";
+import { recordSignerSecrets } from "./signer-secrets.ts";
 import { recordSpendChecks, SPEND_CHECKS_FILE } from "./spend-checks.ts";
 import { recordWalletData } from "./wallet-data.ts";
 
@@ -23,6 +26,9 @@ const PARTS = {
   checks: writeSpendChecks,
   fog: writeFogHost,
   drafts: writeChatDrafts,
+  keyless: writeKeylessCalls,
+  gifts: writeGifts,
+  signer: recordSignerSecrets,
   sizes: writeSizes,
   programs: writePrograms,
   interfaces: writeInterfaces,
@@ -63,6 +69,7 @@ async function writeWalletData(target: string): Promise<void> {
     "saved",
     "ordered",
     "cancelling",
+    "verifiedWallet",
     "payout",
     ...service,
   ];
@@ -75,6 +82,14 @@ async function writeSpendChecks(target: string): Promise<void> {
 
 async function writeChatDrafts(target: string): Promise<void> {
   writeCompressedJson(join(target, CHAT_DRAFTS_FILE), await recordChatDrafts());
+}
+
+async function writeKeylessCalls(target: string): Promise<void> {
+  writeCompressedJson(join(target, KEYLESS_CALLS_FILE), await recordKeylessCalls());
+}
+
+async function writeGifts(target: string): Promise<void> {
+  writeCompressedJson(join(target, GIFTS_FILE), await recordGifts());
 }
 
 async function writePrograms(target: string): Promise<void> {

@@ -16,6 +16,7 @@ import { MOB } from "./ledger-scenarios.ts";
 import { loseFirstTransaction } from "./lossy-ledger.ts";
 import { type Fund, recordServiceData } from "./service-data.ts";
 import { recordVerifiedService } from "./verified-service.ts";
+import { recordVerifiedWallet } from "./verified-wallet.ts";
 import { recordWebWallet } from "./web-wallet.ts";
 
 const formatAddress = ({ defaultSubaddress: address }: AccountKey) =>
@@ -42,6 +43,7 @@ export async function recordWalletData(directory: string, release: string): Prom
     },
     ...(await recordServiceData(directory, devnet.ledger, fund)),
     verified: await recordVerifiedService(join(directory, "verified"), devnet),
+    verifiedWallet: await recordVerifiedWallet(join(directory, "verifiedWallet"), devnet),
     journal: await fillJournal(join(directory, "journal"), devnet.ledger, fund),
     keyStore: await fillKeyStore(),
     stopped: await stopPayment(join(directory, "stopped"), devnet.ledger, fund),

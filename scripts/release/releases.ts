@@ -16,6 +16,7 @@ export const RELEASES: readonly Release[] = [
   { version: "0.9", commit: "9bf97a9de5de42b6be22bc2330d6f2acc4afa4e9" },
   { version: "0.10", commit: "c8cba3c35b50461ba320fc1c612add2b6ee65234" },
   { version: "0.11", commit: "a6907f9b94d1cfd6f90c7a6e4d7d49f95b8554d7" },
+  { version: "0.12", commit: "125266138e7f41ce21f9bdc81d552aa844b510f1" },
 ];
 
 const SHORT_HASH_LENGTH = 7;
