@@ -2,7 +2,7 @@
 
 # The network name that servers and clients exchange to confirm that they are on the same chain.
 chainId: practice
-image: registry.example.com/mobilecoin-ts:0.12.0
+image: registry.example.com/mobilecoin-ts:0.13.0
 # The names of Secrets with registry credentials.
 imagePullSecrets: []
 # Either sgx or simulated. Simulated enclaves protect nothing, and public networks reject them.
