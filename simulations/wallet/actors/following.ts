@@ -43,7 +43,7 @@ async function restart(program: Program): Promise<void> {
 /** Starts tracking a subaddress that a deposit may already have paid. */
 async function issueSubaddress(session: Session): Promise<void> {
   session.log("issues a new subaddress");
-  session.wallet.addressAt(UNTRACKED_INDEX);
+  session.wallet.trackSubaddresses(UNTRACKED_INDEX);
   const { code } = await session.attempt("sync", () => session.wallet.sync());
   if (code === undefined) session.hasSearchedNewSubaddress = true;
 }

@@ -99,6 +99,7 @@ test("issued subaddresses survive a killed process", async () => {
   await known.sync();
   await known.close();
   const killed = await walletOf(alice, ledger, store);
+  killed.trackSubaddresses(4711n);
   const address = killed.addressAt(4711n);
   const update = vi.spyOn(store, "update");
   await killed.sync();

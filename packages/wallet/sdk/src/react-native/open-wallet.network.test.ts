@@ -151,6 +151,7 @@ describe("after a restart", () => {
     const states: string[] = [];
     await wallet.onPayment(({ status }) => void states.push(status.state));
     const prepared = await wallet.prepare(invoice);
+    await wallet.trackSubaddresses(5000n);
     const address = await wallet.addressAt(5000n);
     phone.view.terminate();
 

@@ -76,6 +76,7 @@ describe("the store", () => {
     const network = createCustomLedger();
     const options = { account, network: testnet, worker: startWorker({ network }), store: memoryStore() };
     const first = await openInWorker(options);
+    await first.trackSubaddresses(1042n);
     network.fund(await first.addressAt(1042n), [25n]);
     await first.sync();
     await first.close();

@@ -41,11 +41,13 @@ describe("wallet", () => {
       subaddresses: [{ from: 1000n, to: 1200n }],
     });
     ledger.fund(tracking.addressAt(1100n), [MOB]);
+    tracking.trackSubaddresses(7000n);
     ledger.fund(tracking.addressAt(7000n), [2n * MOB]);
     await (await tracking.pay(toBob(2n * MOB))).confirmed();
     expect([...tracking.snapshot.balancesBySubaddress().keys()]).toEqual([1100n, 7000n, CHANGE_SUBADDRESS]);
     await wallet.sync();
     expect(wallet.snapshot.balance().total).toBeLessThan(MOB);
+    for (const index of [1100n, 7000n]) wallet.trackSubaddresses(index);
     expect(wallet.addressAt(1100n)).toEqual(alice.subaddress(1100n));
     expect(wallet.addressAt(7000n)).toEqual(alice.subaddress(7000n));
     expect(wallet.snapshot.balancesBySubaddress()).toEqual(tracking.snapshot.balancesBySubaddress());

@@ -55,9 +55,9 @@ function payWithoutHint(value: bigint, subaddress = 0n, emptyBlocks = 3): void {
 describe.each<Mode>(["Fog", "a ledger"])("over %s", (mode) => {
   test.each<Mode>(["Fog", "a ledger"])("an issued subaddress survives another tab, over %s", async (next) => {
     const [first, second] = [await open(mode), await open(mode)];
-    first.addressAt(500n);
+    first.trackSubaddresses(500n);
     await first.close();
-    second.addressAt(700n);
+    second.trackSubaddresses(700n);
     await second.sync();
     await second.close();
     network.fund(account.subaddress(500n), [5n]);

@@ -39,7 +39,7 @@ describe("a stored wallet state", () => {
             await wallet.close();
             wallet = await openWallet({ account, network: ledger, store });
           }
-          if (looksAt !== null) for (const one of [steady, wallet]) one.addressAt(looksAt);
+          if (looksAt !== null) for (const one of [steady, wallet]) one.trackSubaddresses(looksAt);
           expect(wallet.snapshot.outputs).toEqual(steady.snapshot.outputs);
           expect(wallet.blockCount).toBe(steady.blockCount);
         }

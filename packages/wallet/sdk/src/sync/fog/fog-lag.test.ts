@@ -44,7 +44,7 @@ test.for([0n, MOB])(
     await wallet.sync();
     const lag = fallBehind();
     expect((await wallet.sync()).freshness.ledger).toBe(1n);
-    wallet.addressAt(5n);
+    wallet.trackSubaddresses(5n);
     await expect(wallet.sync()).rejects.toMatchObject(BEHIND);
     await wallet.close();
     await using reopened = await open(store);
