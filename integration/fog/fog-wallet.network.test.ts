@@ -215,6 +215,33 @@ describe("accounts with Fog", () => {
     await prepared.result.confirmed();
   });
 
+  test("search the first 100 subaddresses and the stored ones, whichever of them is paid", async () => {
+    const account = devnetFogAccount(1, devnet.fog!.info);
+    const readBalance = (...flags: readonly string[]) =>
+      runInDataDir("account", "balance", "fog-1", ...flags);
+    const readAt = async (index: bigint) => {
+      const { out } = await runInDataDir("account", "subaddresses", "fog-1", "--json");
+      const rows: readonly { readonly index: string }[] = JSON.parse(out).subaddresses;
+      return rows.find((row) => row.index === `${index}`);
+    };
+    await using payer = await openWallet({ account, network: devnet.ledger });
+    const payees = [99n, 100n].map((index) => ({ to: account.subaddress(index), amount: "1 MOB" }));
+    await (await payer.pay(payees)).confirmed();
+    await expect.poll(() => readAt(99n), { timeout: 60_000 }).toBeDefined();
+    // A gap limit would now search index 100 too, and the larger query would show Fog which index was paid.
+    expect(await readAt(100n)).toBeUndefined();
+
+    await runInDataDir("account", "address", "fog-1", "--subaddress", "100");
+    expect(await readBalance("--subaddress", "100")).toEqual({ out: "1 MOB\n", err: "" });
+
+    await (await payer.pay({ to: payer.address, amount: "1 MOB" }, { changeTo: 5000n })).confirmed();
+    await expect
+      .poll(async () => (await readBalance()).err, { timeout: 60_000 })
+      .toContain("paid at an unknown subaddress");
+    await readBalance("--search-subaddresses", "1");
+    expect((await readBalance()).err).toBe("");
+  });
+
   test("fall back to the full ledger while Fog is not running", async () => {
     await devnet.close();
     const err = "Fog is not running: scanning the whole ledger instead\n";

@@ -2,6 +2,7 @@ import { abortable, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/
 import { type FogAccess, type LedgerAccess, type OpenWallet, SdkError } from "@mobilecoin-ts/sdk";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import type { Terminal } from "../terminal/terminal.ts";
+import { STANDARD_SUBADDRESSES } from "./subaddress-store.ts";
 import { formatWalletFlags } from "./suggested-flags.ts";
 
 const NODE_TIMEOUT_MS = 10_000;
@@ -27,6 +28,15 @@ export function reportUnknownSubaddresses(
     "warning: the account was paid at an unknown subaddress, so the balance may be too low; " +
       `to search the first million, use "mobilecoin account balance ${options.account} --search-subaddresses 1000000${formatWalletFlags(options)}"\n` +
       INVOICE_NOTE,
+  );
+}
+
+/** Prints a warning if the account could miss payments to a subaddress after it is restored from its recovery phrase. */
+export function warnIfMissedAfterRestore(account: string, index: bigint, { err }: Terminal): void {
+  if (index < STANDARD_SUBADDRESSES.to) return;
+  err.write(
+    `warning: a restored account may miss payments to subaddress ${index}, so save this index with the recovery phrase; ` +
+      `after a restore, run "mobilecoin account address ${account} --subaddress ${index}"\n`,
   );
 }
 

@@ -11,6 +11,9 @@ export interface StoredSubaddress {
   readonly name: string | undefined;
 }
 
+/** The subaddresses that every command searches, even for an account that was just restored from its recovery phrase. */
+export const STANDARD_SUBADDRESSES = { from: 0n, to: 100n } as const;
+
 const FILE = /^(\d{1,19})\.json$/;
 
 /** The pattern for a valid subaddress name: a single line that is neither a number nor a path. */
@@ -41,8 +44,8 @@ export class SubaddressStore {
   }
 
   /**
-   * Creates the first unused subaddress after the default one. Indices are assigned sequentially, so that a wallet
-   * restored from the recovery phrase alone still finds the funds.
+   * Creates the first unused subaddress after the default one. Indices are assigned sequentially, so that
+   * `STANDARD_SUBADDRESSES` covers as many of them as possible.
    *
    * @throws CliError if the name is invalid or in use
    */

@@ -9,6 +9,7 @@ import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { CommandContext } from "../context/command-context.ts";
 import { runWords } from "../program.ts";
+import { SubaddressStore } from "./subaddress-store.ts";
 import { removeWalletStores } from "./wallet-stores.ts";
 
 const PHRASE =
@@ -124,6 +125,40 @@ describe("accounts", () => {
       { index: "5000000", address: highIndexAddress },
     ]);
     expect(await run("account", "balance", "alice", "--subaddress", "shop")).toBe("0 MOB\n");
+    expect(await run("account", "balance", "alice", "--subaddress", "777")).toBe("0 MOB\n");
+  });
+
+  test("warn if a restore could miss the subaddress that they show", async () => {
+    await run("account", "new", "alice");
+    for (let index = 1n; index < 99n; index++)
+      new SubaddressStore(join(directory, "accounts/alice.subaddresses")).note(index);
+    for (const args of [
+      ["new-subaddress", "alice"],
+      ["address", "alice", "--subaddress", "99"],
+    ]) {
+      await run("account", ...args);
+      expect(output.err).toBe("");
+    }
+    for (const args of [
+      ["new-subaddress", "alice"],
+      ["address", "alice", "--subaddress", "100"],
+    ]) {
+      await run("account", ...args);
+      expect(output.err).toContain(
+        'after a restore, run "mobilecoin account address alice --subaddress 100"',
+      );
+    }
+  });
+
+  test("record a high subaddress that another local account names as its payee", async () => {
+    await run("account", "new", "alice");
+    for (const index of [99, 100])
+      await expect(
+        run("send", "--from", "devnet-0", "--to", `alice/${index}`, "--amount", "1"),
+      ).rejects.toThrow();
+    expect(output.err).toContain("may miss payments to subaddress 100");
+    const { subaddresses } = JSON.parse(await run("account", "subaddresses", "alice", "--json"));
+    expect(subaddresses).toMatchObject([{ index: "0" }, { index: "100" }]);
   });
 });
 

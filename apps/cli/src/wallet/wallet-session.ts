@@ -42,16 +42,11 @@ import { printResumeNote, type ResumeNote } from "./resume-note.ts";
 import { isReverted } from "./reverted.ts";
 import { describeScan, resolveScan } from "./scan-start.ts";
 import { searchSubaddresses } from "./subaddress-search.ts";
+import { STANDARD_SUBADDRESSES } from "./subaddress-store.ts";
 import { idempotencyKeyFlag } from "./suggested-flags.ts";
 import { openAccess } from "./wallet-access.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 import { findLatestDevnetStore, prepareStoreDirectory } from "./wallet-stores.ts";
-
-/**
- * The default gap limit of wallets that scan the full ledger. Fog wallets use the same limit, so that both kinds of
- * wallet report the same balance.
- */
-const GAP_LIMIT = 100n;
 
 /** The number of blocks by which the wallet may lag before a warning is printed. */
 const MAX_LAG = 10n;
@@ -142,8 +137,8 @@ export async function withWallet<T>(
         });
       const readWalletOptions = () => ({
         account: account.key,
-        subaddresses: accounts.subaddressesOf(account.name).indices(),
-        gapLimit: GAP_LIMIT,
+        // Over Fog, a gap limit would show which index was paid, and a limit of 0 would ignore the indexes in memos.
+        subaddresses: [STANDARD_SUBADDRESSES, ...accounts.subaddressesOf(account.name).indices()],
         // The start is always explicit. Otherwise, the wallet would keep a later start that another command has stored.
         firstBlock: accounts.findScanStart(account.name),
         ...keys,

@@ -15,7 +15,7 @@ import { readPhraseOrKeyFile } from "../../terminal/phrase-input.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import { hasAccountPassphrase } from "../../wallet/account-passphrase.ts";
 import type { AccountStore, NamedAccount } from "../../wallet/account-store.ts";
-import { findFirstBlock } from "../../wallet/coverage.ts";
+import { findFirstBlock, warnIfMissedAfterRestore } from "../../wallet/coverage.ts";
 import { isEncryptedKeyFile } from "../../wallet/encrypted-key-file.ts";
 import { describeScan, resolveScan } from "../../wallet/scan-start.ts";
 import { formatAccountFlags } from "../../wallet/suggested-flags.ts";
@@ -156,7 +156,10 @@ export class AccountTool {
     const { address: defaultAddress } = store.describe(name);
     const index = findSubaddress(store, name, options);
     // Record the subaddress so that the wallet scans it from now on.
-    if (index !== undefined) store.subaddressesOf(name).note(index);
+    if (index !== undefined) {
+      store.subaddressesOf(name).note(index);
+      warnIfMissedAfterRestore(name, index, this.#scope.terminal);
+    }
     const publicAddress =
       index === undefined ? defaultAddress : (await store.open(name)).key.subaddress(index);
     const address = codeOf(publicAddress);
@@ -175,6 +178,7 @@ export class AccountTool {
     if (options.network !== undefined) store.requireOnNetwork(name);
     const { key } = await store.open(name);
     const { index } = store.subaddressesOf(name).makeNext(subaddressName);
+    warnIfMissedAfterRestore(name, index, this.#scope.terminal);
     const address = codeOf(key.subaddress(index));
     this.#show(options, { name, subaddressIndex: index, subaddressName, address }, () => {
       const called = subaddressName === undefined ? "" : ` "${subaddressName}"`;
@@ -213,7 +217,7 @@ export class AccountTool {
     await withWallet(this.#scope, { account: name, ...options }, async ({ wallet, signal }) => {
       const index = findSubaddress(this.#scope.accounts, name, options);
       if (index !== undefined) {
-        wallet.addressAt(index);
+        wallet.trackSubaddresses(index);
         await syncWallet(wallet, { signal });
       }
       const { snapshot, blockCount } = wallet;

@@ -1,7 +1,10 @@
 import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
 import { CliError } from "../../core/cli-error.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
+import type { Terminal } from "../../terminal/terminal.ts";
 import type { AccountStore } from "../../wallet/account-store.ts";
+import { warnIfMissedAfterRestore } from "../../wallet/coverage.ts";
+import { STANDARD_SUBADDRESSES } from "../../wallet/subaddress-store.ts";
 
 /** A payment recipient. If it was parsed from a payment request, it includes the request's details. */
 export interface Recipient {
@@ -14,11 +17,16 @@ export interface Recipient {
 
 /**
  * Parses a recipient. Accepts a local account name, `account/subaddress` (where the subaddress is a name or an index),
- * an address code, a payment request code, or a `mob:` URI for either kind of code.
+ * an address code, a payment request code, or a `mob:` URI for either kind of code. It records a local account's
+ * subaddress if that account would not search it otherwise.
  *
  * @throws CliError if the text is not a payable recipient.
  */
-export async function readRecipient(text: string, store: AccountStore): Promise<Recipient> {
+export async function readRecipient(
+  text: string,
+  store: AccountStore,
+  terminal: Terminal,
+): Promise<Recipient> {
   const [, name = "", subaddress] = /^([^/]*)(?:\/(.+))?$/.exec(text.trim()) ?? [];
   if (store.names().includes(name)) {
     store.requireOnNetwork(name);
@@ -31,6 +39,10 @@ export async function readRecipient(text: string, store: AccountStore): Promise<
           "check that account's key file and passphrase, or pass an address code to --to; this command sent nothing",
       });
     });
+    if (index !== undefined && index >= STANDARD_SUBADDRESSES.to) {
+      store.subaddressesOf(name).note(index);
+      warnIfMissedAfterRestore(name, index, terminal);
+    }
     return {
       address: index === undefined ? key.defaultSubaddress : key.subaddress(index),
       amount: undefined,

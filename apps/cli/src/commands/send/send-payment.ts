@@ -64,7 +64,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
   const scope = await resolveScope(context, options);
   const { network } = scope;
   scope.accounts.describe(account);
-  const recipient = await readRecipient(options.to, scope.accounts);
+  const recipient = await readRecipient(options.to, scope.accounts, terminal);
   const { address: to, paymentRequestId } = recipient;
   const { amount, tokenId } = amountToPay(options, recipient, network);
   const selected = resolveToken(options.token, network);
