@@ -73,7 +73,11 @@ test("the guide's commands pay its list once, with receipts that the recipients 
   expect(await readReceived(recipients, first)).toEqual([[(25n * MOB) / 2n], [8n * MOB]]);
   const { rows } = JSON.parse(outputs[2]!);
   expect(rows).toMatchObject(Array(2).fill({ status: "paid", alreadyPaid: true }));
-  await using ben = await openWallet({ network: devnet.network, account: recipients[1]!.viewAccountKey() });
+  await using ben = await openWallet({
+    network: devnet.network,
+    account: recipients[1]!.viewAccountKey(),
+    verifyBlocks: false,
+  });
   expect(await ben.verifyReceipt(hexToBytes(rows[1].receipt))).toMatchObject({
     state: "received",
     value: 8n * MOB,

@@ -41,6 +41,7 @@ export async function showFogPayment(narrator: Narrator, devnet: Devnet, { phone
   await using bob = await openWallet({
     network,
     account: phones.bob.account,
+    verifyBlocks: false,
     connect: { onEnclave: (check) => bobChecks.push(check) },
   });
   await Promise.all([alice.sync(), bob.sync()]);

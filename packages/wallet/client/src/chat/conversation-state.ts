@@ -1,5 +1,6 @@
 /** Keeps one conversation's results, and recomputes only those whose facts have changed. */
 
+import { createFogTrustError } from "@mobilecoin-ts/sdk/internal/values";
 import { type BookEntry, Books, listAddressEntries, listRequestEntries } from "./books.ts";
 import { BubbleList } from "./bubble-list.ts";
 import { type BubbleActions, type Drawn, drawDraft, drawMessage } from "./bubbles.ts";
@@ -160,10 +161,7 @@ function guardBooks(conversation: Conversation): Conversation {
   const guard = (list: string) => ({
     enumerable: false,
     get() {
-      throw new TypeError(
-        `cannot read \`${list}\`, because this wallet trusts Fog, which can invent a payment; on a server, pass ` +
-          "`verifyBlocks: true` to openWallet, or pass `verifyBlocks: false` to accept that risk",
-      );
+      throw createFogTrustError(`read \`${list}\``);
     },
   });
   return Object.defineProperties(

@@ -16,7 +16,7 @@ let network: MemoryFogNetwork;
 let alice: AccountKey;
 
 const fogAccount = () => AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
-const open = (account = alice) => openWallet({ account, network: network.fog });
+const open = (account = alice) => openWallet({ account, network: network.fog, verifyBlocks: false });
 
 beforeEach(async () => {
   network = await MemoryFogNetwork.create();

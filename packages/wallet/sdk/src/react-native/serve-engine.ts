@@ -24,7 +24,12 @@ export function serveEngine(channel: ChannelEnd, { onRelay, isInApp, own }: Serv
     onRelay?.(relay);
     return {
       open: (wanted: WantedWallet, store: RemoteStore, onState: (state: unknown) => void) =>
-        serveWallet(wanted, { ...own, store: openRemoteStore(store) }, onState, !isInApp),
+        serveWallet(
+          wanted,
+          { ...own, isInNativeApp: true, store: openRemoteStore(store) },
+          onState,
+          !isInApp,
+        ),
       updateNetwork: (update: NetworkUpdate, store: RemoteStore) =>
         applyNetworkUpdate(update, openRemoteStore(store)),
       generateMnemonic: () => generateMnemonic(),

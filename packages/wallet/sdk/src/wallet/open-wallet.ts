@@ -2,7 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { hkdfSha512 } from "@mobilecoin-ts/crypto";
 import { type RandomBytes, systemRandom } from "@mobilecoin-ts/curve";
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import { openVerifiedBlocks } from "#verified-blocks";
+import { CAN_VERIFY_BLOCKS, openVerifiedBlocks } from "#verified-blocks";
 import type { ExternalSubaddresses } from "../account/subaddresses/external-subaddresses.ts";
 import { requireSubaddresses, type Subaddresses } from "../account/subaddresses/subaddress-book.ts";
 import type { OptionTypes } from "../check-options.ts";
@@ -45,9 +45,12 @@ export interface OpenWalletOptions {
    * one. Pass `true` on a server that credits payments. It needs Node.js, a description that lists archives and, on a
    * chain of more than 10,000 blocks, `firstBlock`. A ledger is always verified.
    *
-   * By default, the wallet trusts Fog, and reading a conversation's `received` throws. `false` allows that too.
+   * By default, the wallet trusts Fog. Reading a conversation's `received` then throws, and in Node.js, so do
+   * `paidRequests`, `verifyReceipt` and `receivedOutputs`. Pass `false` to use them with Fog's results.
    */
   readonly verifyBlocks?: boolean | undefined;
+  /** @internal Whether the wallet belongs to a React Native app, which is not a server even if its tests run in Node.js. */
+  readonly isInNativeApp?: boolean;
   /** The credentials and transport options. They are rejected if `network` is an existing connection. */
   readonly connect?: ConnectOptions;
   /**
@@ -149,6 +152,7 @@ const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
   signer: "object",
   random: "function",
   clock: "object",
+  isInNativeApp: "internal",
   external: "internal",
   earlierSubaddresses: "internal",
   scansInBackground: "internal",
@@ -259,6 +263,7 @@ export async function openWalletWith(
       account instanceof AccountKey &&
       account.defaultSubaddress.fogReportUrl !== "",
     trustsFogByDefault: "openAccount" in access && verifyBlocks !== false,
+    mayBeServer: CAN_VERIFY_BLOCKS && !options.isInNativeApp,
     external: options.external,
     earlierSubaddresses: options.earlierSubaddresses,
     scansInBackground: options.scansInBackground,

@@ -24,7 +24,7 @@ test.each([{}, { rescan: true }, { history: "paged" }] as const)(
 
     const get = vi.spyOn(store, "get");
     for (let run = 0; run < 2; run++) {
-      await using wallet = await openWallet({ account, network, store, ...options });
+      await using wallet = await openWallet({ account, network, store, verifyBlocks: false, ...options });
       const payment = await wallet.pay(
         { to: wallet.address, amount: MOB },
         { idempotencyKey: createIdempotencyKey() },

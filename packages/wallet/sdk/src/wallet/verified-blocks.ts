@@ -9,6 +9,9 @@ import type { WalletRecords } from "../store/wallet-records.ts";
 import type { SourceOptions } from "../sync/open-source.ts";
 import { cannotVerifyBlocks } from "./check-open-options.ts";
 
+/** Whether this runtime can verify blocks. */
+export const CAN_VERIFY_BLOCKS: boolean = false;
+
 export interface VerifiedBlocksOptions extends Pick<SourceOptions, "account" | "firstBlock"> {
   readonly network: Network;
   readonly connect: ConnectOptions;

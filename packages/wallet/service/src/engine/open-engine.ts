@@ -139,6 +139,7 @@ export async function openEngineOn(connection: Connection, options: EngineOption
       openWallet({
         ...account,
         network: readable,
+        verifyBlocks: !trustsFog,
         clock,
         gapLimit: 0n,
         history: "paged",

@@ -23,7 +23,8 @@ beforeEach(async () => {
   network.fund(bob.defaultSubaddress, Array<bigint>(25).fill(MOB));
 });
 
-const open = (store = memoryStore()) => openWallet({ account, network: network.fog, store });
+const open = (store = memoryStore()) =>
+  openWallet({ account, network: network.fog, store, verifyBlocks: false });
 
 /** Pays the account, and returns a receipt with the given tombstone block. */
 async function receive(amount: bigint, tombstoneBlock: bigint): Promise<Uint8Array> {
