@@ -3,7 +3,7 @@ import { join, matchesGlob } from "node:path";
 import { expect, test } from "vitest";
 import { PAGES, root } from "../../.vitepress/pages.ts";
 
-const RELEASE_HISTORY = "{CHANGELOG.md,docs/upgrading.md,docs/stored-data.md}";
+const RELEASE_HISTORY = "{CHANGELOG.md,SECURITY.md,docs/upgrading.md,docs/stored-data.md}";
 
 const read = (page: string) => readFileSync(join(root, page), "utf8");
 
