@@ -1,4 +1,6 @@
+import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
@@ -102,16 +104,25 @@ test("a store that Fog deceived keeps only its real payment, under the same id, 
   const bot = await open("bot", { ...options, log, verifyBlocks: true });
   expect(bot.wallet.snapshot.amounts().total.value).toBe(MOB);
   await (await bot.wallet.pay({ to: ann.wallet.address, amount: "0.5 MOB" })).confirmed();
-  expect(log).toHaveBeenCalledWith(expect.objectContaining({ service: "consensus" }));
+  for (const service of ["consensus", "archive"])
+    expect(log).toHaveBeenCalledWith(expect.objectContaining({ service, result: "ok" }));
   await bot.close();
   await expect.poll(() => bot.wallet.sync().catch(() => "disconnected"), PATIENTLY).toBe("disconnected");
 }, 180_000);
 
-test("a wallet whose archives lack the blocks fails instead of using Fog", async () => {
-  const archives = network.archives!.map((url) => `${url}missing/`);
-  const options = { account: generateMnemonic(), store: memoryStore(), verifyBlocks: true };
+test("a wallet whose archives lack the blocks or are down fails instead of using Fog, and logs why", async () => {
+  const down = createServer((_, response) => response.writeHead(503).end()).listen(0, "127.0.0.1");
+  onTestFinished(() => void down.close());
+  await once(down, "listening");
+  const address = down.address();
+  if (typeof address !== "object" || address === null) throw new Error("the server has no port");
+  const archives = [`${network.archives?.[0]}missing/`, `http://127.0.0.1:${address.port}/`];
+  const log = vi.fn();
+  const options = { account: generateMnemonic(), store: memoryStore(), verifyBlocks: true, log };
   await using wallet = await openWallet({ ...options, network: { ...network, archives } });
   await expect(wallet.sync()).rejects.toMatchObject({ code: "NodeUnavailable" });
+  for (const result of ["NotFound", "Unavailable"])
+    expect(log).toHaveBeenCalledWith(expect.objectContaining({ service: "archive", method: "GET", result }));
 });
 
 test("a wallet that cannot verify blocks does not open", async () => {

@@ -575,6 +575,24 @@ test("an archive that lacks the newest block delays only that block", async () =
   expect(await service.listDeposits()).toEqual([MOB, 2n * MOB]);
 });
 
+test("a sweep waits for the block that the archive lacks, while a withdrawal needs only enough funds", async () => {
+  const { network, stranger, accountKey, start } = await setUp();
+  for (const value of [5n * MOB, 7n * MOB]) network.fund(accountKey.defaultSubaddress, [value]);
+  let published = 2n;
+  const lacksBlock = (index: bigint) => index >= published;
+  await using service = await start(connectVerified(network, network.fog, { lacksBlock }));
+  const account = await service.engine.importAccount({ accountKey });
+  await expect.poll(() => service.engine.reads.deposits(), PATIENTLY).toHaveLength(1);
+  const sweep = () => account.sweep({ to: stranger, tokenId: 0n, idempotencyKey: "sweep" });
+  await expect(sweep()).rejects.toMatchObject({ code: "NotSynced", retryable: true });
+  await service.api.withdrawals.create(describeWithdrawal(account.id, stranger));
+  await expect.poll(() => network.proposed, PATIENTLY).toHaveLength(1);
+
+  published = 100n;
+  await sweep();
+  await expect.poll(() => account.balances().get(0n), PATIENTLY).toMatchObject({ unspent: 0n, pending: 0n });
+});
+
 test("an output on an unknown subaddress does not make the store grow with the chain", async () => {
   const { network, stranger, accountKey, verified } = await setUp();
   network.fund(accountKey.subaddress(50_000n), [MOB]);

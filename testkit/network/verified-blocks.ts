@@ -10,15 +10,17 @@ interface Options {
   readonly clock?: Clock;
   /** Runs each request to a node or to the archive. */
   readonly call?: <T>(request: () => Promise<T>) => Promise<T>;
-  /** Returns whether the archive lacks a block at the moment. */
-  readonly lacksBlock?: (index: bigint) => boolean;
+  /** Returns whether an archive lacks a block at the moment. It can delay the response, or throw to fail the request. */
+  readonly lacksBlock?: (index: bigint, archive: number, signal: AbortSignal) => boolean | Promise<boolean>;
+  /** The number of archives. Defaults to 1. */
+  readonly archiveCount?: number;
 }
 
-/** Returns the connection of `wallet-service --verify-blocks`, with a node and an archive that serve a ledger in memory. */
+/** Returns the connection of `wallet-service --verify-blocks`, with a node and archives that serve a ledger in memory. */
 export function connectVerified(
-  ledger: MemoryLedger,
+  ledger: Pick<MemoryLedger, "networkState" | "readHeaders" | "readContents" | "blocks">,
   fog: FogNetwork,
-  { clock = systemClock, call = (request) => request(), lacksBlock }: Options = {},
+  { clock = systemClock, call = (request) => request(), lacksBlock, archiveCount = 1 }: Options = {},
 ): VerifiedAccess {
   const lastBlockInfo = async () => {
     const { blockCount, blockVersion, minimumFees } = await call(() => ledger.networkState());
@@ -30,17 +32,21 @@ export function connectVerified(
     lastBlockInfo,
     fetchBlocks: (from, limit) => call(async () => ledger.readHeaders(from, limit)),
   };
-  const readBlock = async (index: bigint) => {
+  const readBlock = async (index: bigint, archive: number, signal: AbortSignal) => {
+    if (await lacksBlock?.(index, archive, signal)) return undefined;
     const [block] = ledger.readHeaders(index, 1);
     const signedAt = (await Array.fromAsync(ledger.blocks(index, index + 1n)))[0]?.signedAt;
-    if (block === undefined || lacksBlock?.(index)) return undefined;
+    if (block === undefined) return undefined;
     const signature = signedAt === undefined ? undefined : signBlock(block, new Uint8Array(32), signedAt);
     return { block, contents: ledger.readContents(index), signature, metadata: undefined };
   };
   const chain = new VerifiedChain({
     network: networkOfPeers([peer.name]),
     peers: [peer],
-    archives: [{ name: "archive", fetchBlock: (index) => call(() => readBlock(index)) }],
+    archives: Array.from({ length: archiveCount }, (_, archive) => ({
+      name: `archive ${archive}`,
+      fetchBlock: (index, _expected, signal) => call(() => readBlock(index, archive, signal)),
+    })),
     clock,
     signal: new AbortController().signal,
   });

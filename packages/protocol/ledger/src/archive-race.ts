@@ -36,7 +36,8 @@ interface Running<Source, T> {
 
 /**
  * Tries sources in order and returns the first result, or undefined if there is none or the signal aborts. The next source
- * is tried when a request fails or is late. A late request continues, because every source may be equally slow.
+ * is tried when a request fails or is late. A late request continues, because every source may be equally slow. While
+ * all requests are silent, their number doubles, so that a long list of dead sources causes only a short delay.
  */
 export async function raceSources<Source, T>(
   sources: readonly Source[],
@@ -58,8 +59,12 @@ export async function raceSources<Source, T>(
     );
   };
   try {
-    for (let hasResponse = false; signal?.aborted !== true;) {
-      for (const source of untried.splice(0, isOptional && hasResponse ? untried.length : 1)) start(source);
+    let hasResponse = false;
+    let count = 1;
+    while (signal?.aborted !== true) {
+      for (const source of untried.splice(0, isOptional && hasResponse ? untried.length : count))
+        start(source);
+      count = 1;
       if (running.size === 0) return undefined;
       // Requests that receive data share the link, so each of them doubles the time before another one joins.
       const receiving = [...running.keys()].filter(({ hasData }) => hasData).length;
@@ -71,6 +76,7 @@ export async function raceSources<Source, T>(
       );
       if (first === undefined) {
         if (untried.length === 0) return undefined;
+        if (![...running.keys()].some(({ hasData }) => hasData)) count = running.size;
         continue;
       }
       running.delete(first);

@@ -193,8 +193,7 @@ export interface SdkErrorData {
   readonly NotEnoughMixins: ErrorData;
   /**
    * No consensus node could be reached, or its response was lost. `taken` is `no` if the node definitely did not
-   * process the request. If `blocksBehind` is set, a payment lacks funds, but the wallet's ledger is behind the network and may
-   * be missing this very payment.
+   * process the request. If `blocksBehind` is set, the result depends on blocks that the wallet's ledger or archives lack.
    * @remedy Retry later.
    * @retryable unless the node denied access or may have processed the request
    */
@@ -204,8 +203,8 @@ export interface SdkErrorData {
     /** `no` if the node definitely did not process the request. */
     readonly taken: "no" | "unknown";
     /**
-     * The number of blocks by which the wallet's ledger is behind. It is set if a payment lacks funds, and those blocks
-     * may contain this very payment.
+     * The number of blocks that the wallet has yet to read. They may contain the funds that a payment lacks, or the
+     * payment itself.
      */
     readonly blocksBehind?: bigint;
   };

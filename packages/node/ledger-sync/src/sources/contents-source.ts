@@ -49,6 +49,9 @@ export function loggedName({ name }: ContentsSource): string {
   return url === null ? name : shownAddress(url);
 }
 
+/** Runs a request for an archive's file, which returns undefined if the file is missing. It must return the same result. */
+export type ArchiveObserver = <T>(request: () => Promise<T | undefined>) => Promise<T | undefined>;
+
 export interface ArchiveSourceOptions {
   /** Defaults to the global `fetch`. */
   readonly fetch?: typeof fetch;
@@ -58,6 +61,8 @@ export interface ArchiveSourceOptions {
   readonly attempts?: number;
   /** The credentials for private S3 archives. Defaults to the AWS credential chain. */
   readonly credentials?: S3Credentials;
+  /** @internal */
+  readonly observe?: ArchiveObserver | undefined;
 }
 
 /**
@@ -67,13 +72,14 @@ export interface ArchiveSourceOptions {
  * @throws LedgerError area `archive`: `NoUrlsConfigured`, `UrlParse` or `UnknownScheme`.
  */
 export function archiveFetcher(urls: readonly string[], options: ArchiveSourceOptions = {}): ArchiveFetcher {
-  const { fetch: fetchUrl, credentials, ...rest } = options;
+  const { fetch: fetchUrl, credentials, observe = (request) => request(), ...rest } = options;
   const openFromS3 = s3FileOpener({ credentials, fetch: fetchUrl });
-  const openFile: OpenArchiveFile = (url, signal) => {
+  const open: OpenArchiveFile = (url, signal) => {
     if (url.protocol === "file:") return openArchiveFileOnDisk(url, signal);
     if (url.protocol === "s3:") return openFromS3(url, signal);
     return openOverHttp(url, { signal, ...(fetchUrl && { fetch: fetchUrl }) });
   };
+  const openFile: OpenArchiveFile = (url, signal) => observe(() => open(url, signal));
   return new ArchiveFetcher({ ...rest, urls, openFile, nextBlock: nextBlockOnDisk });
 }
 

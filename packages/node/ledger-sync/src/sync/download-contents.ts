@@ -13,13 +13,21 @@ import { type ContentsSource, loggedName } from "../sources/contents-source.ts";
 import type { HeaderFeed } from "./header-feed.ts";
 import { WaitingClock } from "./waiting-clock.ts";
 
-/** The longest time without any data, and without a whole block. The latter applies even if data keeps trickling in. */
-const DATA_IDLE_MS = 30_000;
+const DEFAULT_PATIENCE: Patience = { idleMs: 30_000, maxRetryMs: 60_000 };
+/** The longest time without a whole block. It applies even if data keeps trickling in. */
 const BLOCK_IDLE_MS = 600_000;
 /** The idle timeout of a request to one source. */
 const SOURCE_IDLE_MS = 15_000;
 /** An archive usually publishes a block just after its node reports it, so retries start early and slow down gradually. */
-const RETRY = { firstMs: 50, growth: 1.5, mostMs: 60_000 };
+const RETRY = { firstMs: 50, growth: 1.5 };
+
+/** How a download waits for a block that no source has. */
+export interface Patience {
+  /** The longest time without any data, in milliseconds. */
+  readonly idleMs: number;
+  /** The longest pause between two attempts, in milliseconds. */
+  readonly maxRetryMs: number;
+}
 
 export interface DownloadOptions {
   readonly headers: Pick<HeaderFeed, "at" | "findEnd" | "expects">;
@@ -28,6 +36,7 @@ export interface DownloadOptions {
   readonly needsMetadata: boolean;
   /** Whether to prefer the sources whose previous file was signed. */
   readonly prefersSigned?: boolean;
+  readonly patience?: Patience;
   readonly clock: Clock;
   readonly log?: Logger | undefined;
   readonly signal: AbortSignal | undefined;
@@ -71,8 +80,9 @@ export function withContents(
 ): Promise<void> {
   const clock = new WaitingClock(options.clock);
   const reason = "timed out waiting for the archives";
+  const { idleMs } = options.patience ?? DEFAULT_PATIENCE;
   return withTimeLimit(clock, BLOCK_IDLE_MS, options.signal, reason, (outer, onBlock) =>
-    withTimeLimit(clock, DATA_IDLE_MS, outer, reason, (limited, onData) =>
+    withTimeLimit(clock, idleMs, outer, reason, (limited, onData) =>
       work(new AgreedContents(options, clock, onData, onBlock), limited).catch((error: unknown) => {
         if (!limited.aborted || error !== limited.reason) throw error;
       }),
@@ -124,7 +134,7 @@ class AgreedContents implements BlockSupply {
   }
 
   async #fetchWithRetries(index: bigint, signal: AbortSignal): Promise<PreparedBlock | undefined> {
-    const { headers, sources, clock } = this.#options;
+    const { headers, sources, clock, patience = DEFAULT_PATIENCE } = this.#options;
     const expected = headers.at(index);
     const rejected = new Set<ContentsSource>();
     for (let attempt = 1; !signal.aborted; attempt++) {
@@ -140,7 +150,11 @@ class AgreedContents implements BlockSupply {
         return result;
       });
       if (prepared !== undefined) return prepared;
-      await pause(clock, Math.min(RETRY.firstMs * RETRY.growth ** (attempt - 1), RETRY.mostMs), signal);
+      await pause(
+        clock,
+        Math.min(RETRY.firstMs * RETRY.growth ** (attempt - 1), patience.maxRetryMs),
+        signal,
+      );
     }
     return undefined;
   }

@@ -22,8 +22,8 @@ import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import { LedgerSyncError } from "../error.ts";
 import type { PolledBlockSource } from "../sources/block-source.ts";
 import { type ArchiveSourceOptions, archiveSource } from "../sources/contents-source.ts";
-import { TimeFinder } from "../times/time-finder.ts";
-import { SourceRotation, withContents } from "./download-contents.ts";
+import { type BlockTime, TimeFinder } from "../times/time-finder.ts";
+import { type Patience, SourceRotation, withContents } from "./download-contents.ts";
 import type { FollowLedgerOptions } from "./follow-ledger.ts";
 import { HeaderFeed } from "./header-feed.ts";
 import type { SyncStall } from "./sync-stall.ts";
@@ -31,6 +31,10 @@ import type { SyncStall } from "./sync-stall.ts";
 /** The time within which a quorum must report the same height. */
 const POLL_TIME_LIMIT_MS = 5_000;
 const REPOLL_MS = 250;
+/** A caller is waiting for each read, so a stall is reported sooner than in a ledger's sync. */
+const PATIENCE: Patience = { idleMs: 10_000, maxRetryMs: 1_000 };
+/** The longest search for one block's time. It exceeds a `TimeFinder`'s waits, unless no archive responds at all. */
+const TIME_SEARCH_LIMIT_MS = 40_000;
 /** The size of the smallest merged archive file. */
 const MIN_MERGED_BLOCKS = 100n;
 /** How long a failed read is reported. A scan repeats its read sooner, but a single lookup does not. */
@@ -39,7 +43,8 @@ const REMEMBERED_READS = 1_000;
 
 const PREPARER = { runsAhead: 2, prepare: async (files: readonly Uint8Array[]) => prepareFiles(files) };
 
-type Options = Pick<FollowLedgerOptions, "network" | "peers" | "archives" | "clock" | "log" | "signal">;
+type Options = Pick<FollowLedgerOptions, "network" | "peers" | "archives" | "clock" | "log" | "signal"> &
+  Pick<ArchiveSourceOptions, "observe">;
 
 interface Heights {
   readonly blockCount: bigint;
@@ -98,7 +103,11 @@ export class VerifiedChain {
     }
   }
 
-  /** Yields all blocks from `from` to `to - 1`. @throws LedgerSyncError `NoSafeBlocks`, `NoTransactionData` */
+  /**
+   * Yields all blocks from `from` to `to - 1`, and waits for the missing ones as long as an archive makes progress.
+   *
+   * @throws LedgerSyncError `NoSafeBlocks`, or `NoTransactionData` after ten seconds without progress.
+   */
   async *blocks(from: bigint, to: bigint): AsyncGenerator<VerifiedBlock> {
     const { contents, times } = to - from < MIN_MERGED_BLOCKS ? this.#singleFiles : this.#openSources({});
     const finished = new AbortController();
@@ -110,8 +119,8 @@ export class VerifiedChain {
         using headers = await this.#openHeaders(index, to, signal);
         for await (const run of this.#download(headers, contents, signal)) {
           const following = Number((this.#heights?.blockCount ?? to) - index) - run.length;
-          const results = await Array.fromAsync(
-            times.find(run.slice(index === 0n ? 1 : 0), earlier, signal, following),
+          const results = await this.#limitSearch(signal, (limited) =>
+            times.find(run.slice(index === 0n ? 1 : 0), earlier, limited, following),
           );
           for (const prepared of run) {
             const time = results.find((result) => result.index === index)?.found?.signedAt;
@@ -122,7 +131,8 @@ export class VerifiedChain {
           // Blocks from a merged file arrive without any I/O, so let timers and requests run.
           if (run.length > 1) await setImmediate();
         }
-        if (index > headers.first) continue;
+        // A download ends before its headers only if the archives have stalled.
+        if (index === headers.end) continue;
         const text = `no archive has the contents of block ${index} (${contents.reasons()})`;
         throw new LedgerSyncError("sync", "NoTransactionData", text, { data: { blockIndex: index } });
       }
@@ -178,13 +188,24 @@ export class VerifiedChain {
   }
 
   #openSources(options: ArchiveSourceOptions): Sources {
-    const { archives, clock } = this.#options;
+    const { archives, clock, observe } = this.#options;
     const sources = archives.map((archive) =>
-      typeof archive === "string" ? archiveSource(archive, { ...options, attempts: 1 }) : archive,
+      typeof archive === "string" ? archiveSource(archive, { ...options, attempts: 1, observe }) : archive,
     );
     // A search of the only archive would repeat the download.
-    const times = new TimeFinder(archives.length > 1 ? archives : [], { clock });
+    const times = new TimeFinder(archives.length > 1 ? archives : [], { clock, observe });
     return { contents: new SourceRotation(sources, clock), times };
+  }
+
+  /** Returns the results of a search for times, which would wait forever if all archives stopped responding. */
+  #limitSearch(signal: AbortSignal, search: (limited: AbortSignal) => AsyncIterable<BlockTime>) {
+    const reason = "no archive responds";
+    return withTimeLimit(this.#options.clock, TIME_SEARCH_LIMIT_MS, signal, reason, (limited, onProgress) =>
+      Array.fromAsync(search(limited), (time) => {
+        onProgress();
+        return time;
+      }),
+    );
   }
 
   #openHeaders(start: bigint, end: bigint, signal: AbortSignal): Promise<HeaderFeed> {
@@ -204,7 +225,15 @@ export class VerifiedChain {
     const { readable, writable } = new TransformStream<readonly PreparedBlock[], readonly PreparedBlock[]>();
     const writer = writable.getWriter();
     void withContents(
-      { ...this.#options, headers, sources, needsMetadata: false, prefersSigned: true, signal },
+      {
+        ...this.#options,
+        headers,
+        sources,
+        needsMetadata: false,
+        prefersSigned: true,
+        patience: PATIENCE,
+        signal,
+      },
       async (supply, limited) => {
         for await (const run of prepareDownloads(supply, PREPARER, headers.first, limited))
           await writer.write(run);

@@ -2,7 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { blockSignatureCodec } from "@mobilecoin-ts/ledger";
 import { type PreparedBlock, prepareFiles } from "@mobilecoin-ts/ledger-store/internal";
 import { abortable, type Clock, withTimeLimit } from "@mobilecoin-ts/runtime";
-import { archiveSource, type ContentsSource } from "../sources/contents-source.ts";
+import { type ArchiveObserver, archiveSource, type ContentsSource } from "../sources/contents-source.ts";
 
 /** A verified block's identity, with the encoded signature of one archive's copy. */
 export type BlockCopy = Pick<PreparedBlock, "index" | "id" | "signature">;
@@ -22,9 +22,9 @@ export class SignatureReader {
   readonly #merged: ContentsSource;
   readonly #clock: Clock;
 
-  constructor(archive: string | ContentsSource, clock: Clock) {
+  constructor(archive: string | ContentsSource, clock: Clock, observe?: ArchiveObserver) {
     const open = (mergeBuckets: readonly bigint[]) =>
-      typeof archive === "string" ? archiveSource(archive, { attempts: 1, mergeBuckets }) : archive;
+      typeof archive === "string" ? archiveSource(archive, { attempts: 1, mergeBuckets, observe }) : archive;
     this.#single = open([]);
     this.#merged = open([FILE_BLOCKS]);
     this.#clock = clock;

@@ -5,7 +5,7 @@
  * clock. The finder stores nothing, so it works with or without a ledger.
  */
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import type { ContentsSource } from "../sources/contents-source.ts";
+import type { ArchiveSourceOptions, ContentsSource } from "../sources/contents-source.ts";
 import { listDistinctArchives } from "../sources/distinct-archives.ts";
 import {
   type Claim,
@@ -69,9 +69,15 @@ export class TimeFinder {
 
   constructor(
     archives: readonly (string | ContentsSource)[],
-    { clock = systemClock, trustsMajority = false }: TimeOptions = {},
+    {
+      clock = systemClock,
+      trustsMajority = false,
+      observe,
+    }: TimeOptions & Pick<ArchiveSourceOptions, "observe"> = {},
   ) {
-    this.#readers = listDistinctArchives(archives).map((archive) => new SignatureReader(archive, clock));
+    this.#readers = listDistinctArchives(archives).map(
+      (archive) => new SignatureReader(archive, clock, observe),
+    );
     this.#trustsMajority = trustsMajority;
     this.#clock = clock;
   }

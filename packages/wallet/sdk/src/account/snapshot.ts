@@ -17,7 +17,7 @@ const LAG_LIMIT = 2n;
 export interface Freshness extends ServiceHeights {
   /**
    * How many blocks the snapshot is behind. It is measured against the highest block count that any server has
-   * reported. Over Fog, that includes the consensus nodes, whose response can arrive after the sync has finished.
+   * reported. That includes the consensus nodes. Over Fog or a local ledger, their response can arrive after the sync.
    */
   readonly behind: bigint;
   /** Whether `behind` is more than two blocks, so that recent payments may be missing. */

@@ -18,12 +18,7 @@ export class RequestLog {
     return {
       ...transport,
       unary: async (method, ...call) => {
-        const startedAt = systemClock.now();
-        const report = (result: string) => {
-          const durationMs = Math.round(systemClock.now() - startedAt);
-          for (const log of this.#logs)
-            log({ type: "request", service, method: method.name, durationMs, result });
-        };
+        const report = this.#start(service, method.name);
         try {
           const response = await transport.unary(method, ...call);
           report("ok");
@@ -34,6 +29,28 @@ export class RequestLog {
           throw error;
         }
       },
+    };
+  }
+
+  /** Runs and reports a request for an archive's file, which returns undefined if the file is missing. */
+  readonly observeArchive = async <T>(request: () => Promise<T | undefined>): Promise<T | undefined> => {
+    const report = this.#start("archive", "GET");
+    try {
+      const file = await request();
+      report(file === undefined ? Code[Code.NotFound] : "ok");
+      return file;
+    } catch (error) {
+      report(Code[ConnectError.from(error, Code.Unavailable).code]);
+      throw error;
+    }
+  };
+
+  /** Starts timing a request, and returns the function that reports its result. */
+  #start(service: RequestEntry["service"], method: string): (result: string) => void {
+    const startedAt = systemClock.now();
+    return (result) => {
+      const durationMs = Math.round(systemClock.now() - startedAt);
+      for (const log of this.#logs) log({ type: "request", service, method, durationMs, result });
     };
   }
 }

@@ -6,8 +6,10 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { txCodec } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
+import { openWallet } from "../wallet/open-wallet.ts";
 import { type ConnectLedgerOptions, connectLedger } from "./ledger-connection.ts";
 
 /** A node's block count, or the way in which it fails. */
@@ -91,6 +93,17 @@ test.each<[string, Behavior[]]>([
   ["is hung, and so is the next", ["hung", "hung", 9n]],
 ])("reports the network's height if the preferred node %s", async (_, nodes) => {
   expect(await connect(nodes).height()).toBe(9n);
+});
+
+test("a wallet reports that its ledger is behind the nodes", async () => {
+  const { connection } = connect([9n]);
+  await using wallet = await openWallet({
+    network: connection,
+    account: AccountKey.random(),
+    store: memoryStore(),
+  });
+  await soon(wallet.sync());
+  await expect.poll(() => wallet.snapshot.freshness).toMatchObject({ behind: 9n, isLagging: true });
 });
 
 test("never reports a height below the one that a quorum has reported", async () => {

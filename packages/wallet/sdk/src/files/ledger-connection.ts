@@ -202,6 +202,11 @@ export class LedgerConnection extends StoreAccess implements AsyncDisposable {
     return { blockCount: highest, txOutCount, blockVersion, minimumFees };
   }
 
+  /** @internal */
+  readNodeBlockCount(): Promise<bigint> {
+    return this.#nodes.readNodeBlockCount();
+  }
+
   /** Proposes a transaction to a consensus node. See `NetworkConnection.propose`. */
   async propose(tx: Tx, options?: ProposeOptions): Promise<ProposeOutcome> {
     await this.verifyChain();

@@ -75,6 +75,7 @@ export function connectVerifiedBlocks(
     ),
     peers,
     archives,
+    observe: requests.observeArchive,
     ...(log && { log }),
     signal: stop.signal,
   });

@@ -108,7 +108,8 @@ async function* listEntries(
   { contacts, keys, signal }: StatementOptions,
 ): AsyncGenerator<readonly HistoryEntry[]> {
   if (start === end) return;
-  const read = (page: HistoryOptions) => wallet.history({ ...page, contacts, keys, signal });
+  const read = (page: HistoryOptions) =>
+    wallet.history({ ...page, contacts, keys, signal, acceptsLag: true });
   // No cursor precedes the origin block, so that block is read backward.
   if (start === 0n)
     yield (await read({ before: "1-0", limit: Number.MAX_SAFE_INTEGER })).entries.toReversed();

@@ -50,7 +50,7 @@ export class VerifiedAccess implements LedgerAccess {
   readonly #clock: Clock;
   /** The fingerprints of the keys in recently read blocks, so that a repeated search downloads nothing. */
   readonly #fingerprints = new LruMap<readonly number[]>(MAX_SEARCHED_BLOCKS);
-  readonly #recent = new LruMap<ScannedBlock>(Number(RECENT_BLOCKS));
+  #recent = new LruMap<ScannedBlock>(Number(RECENT_BLOCKS));
   /** The part of the chain that the archives have published. */
   #published: LedgerHeights | undefined;
   #following: Promise<void> | undefined;
@@ -78,11 +78,7 @@ export class VerifiedAccess implements LedgerAccess {
 
   /** Returns the size of the chain that can be read. Like a local ledger, it can be behind `networkState`. */
   async heights(): Promise<LedgerHeights> {
-    const polled = this.#polled;
-    const isFresh = polled !== undefined && this.#clock.now() - polled.at < HEIGHTS_LIFETIME_MS;
-    const { blockCount } = isFresh ? polled.heights : await this.#poll();
-    // Only a devnet's chain can become shorter.
-    if (this.#published !== undefined && this.#published.blockCount > blockCount) this.#published = undefined;
+    const { blockCount } = await this.readQuorumHeights({ acceptsRecent: true });
     if (this.#published?.blockCount === blockCount) return this.#published;
 
     this.#following ??= this.#followArchives(blockCount).finally(() => {
@@ -100,13 +96,20 @@ export class VerifiedAccess implements LedgerAccess {
     return this.#published;
   }
 
+  async readQuorumHeights({ acceptsRecent } = { acceptsRecent: false }): Promise<LedgerHeights> {
+    const polled = this.#polled;
+    if (acceptsRecent && polled && this.#clock.now() - polled.at < HEIGHTS_LIFETIME_MS) return polled.heights;
+    // A poll that started before this call could miss a block that the nodes already have.
+    if (!acceptsRecent) await Promise.allSettled([this.#polling]);
+    return this.#poll();
+  }
+
   /** Returns the nodes' state. Fog is contacted only if the state is for rings, whose members it must have. */
   async networkState(options: NetworkStateOptions = {}): Promise<NetworkState> {
     const { nodes, fog } = this.#options;
     const verifiedBlockCount = this.findQuorumBlockCount() ?? 0n;
     const [{ blockCount, txOutCount }, { blockVersion, minimumFees }, forRings] = await Promise.all([
-      // A poll that started before this call could miss a block that the nodes already have.
-      Promise.allSettled([this.#polling]).then(() => this.#poll()),
+      this.readQuorumHeights(),
       nodes.lastBlockInfo({ signal: options.signal }),
       options.minTxOutCount ? fog.networkState({ ...options, verifiedBlockCount }) : undefined,
     ]);
@@ -123,13 +126,9 @@ export class VerifiedAccess implements LedgerAccess {
     const known = this.#published?.blockCount ?? 0n;
     const from = blockCount - known > RECENT_BLOCKS ? blockCount - RECENT_BLOCKS : known;
     try {
-      for await (const block of this.#download(from, blockCount)) {
-        this.#recent.set(String(block.index), block);
-        const txOutCount = block.firstTxOutIndex + BigInt(block.outputs.length);
-        this.#published = { blockCount: block.index + 1n, txOutCount };
-      }
+      await Array.fromAsync(this.#download(from, blockCount));
     } catch (error) {
-      // The earlier blocks are still readable, and the chain reports the stall.
+      // The earlier blocks are still readable. A caller that needs all blocks reads up to `readQuorumHeights` instead.
       if (this.#published === undefined) throw error;
     }
   }
@@ -139,6 +138,7 @@ export class VerifiedAccess implements LedgerAccess {
       for await (const block of this.#options.chain.blocks(from, to)) {
         const keys = [...listKeys(block, "output"), ...block.keyImages];
         this.#fingerprints.set(String(block.index), keys.map(computeFingerprint));
+        this.#notePublished(block);
         yield block;
       }
     } catch (error) {
@@ -146,34 +146,64 @@ export class VerifiedAccess implements LedgerAccess {
     }
   }
 
+  #notePublished(block: ScannedBlock): void {
+    const quorum = this.findQuorumBlockCount();
+    if (quorum === undefined || block.index >= quorum || block.index + RECENT_BLOCKS < quorum) return;
+    this.#recent.set(String(block.index), block);
+    if (block.index < (this.#published?.blockCount ?? 0n)) return;
+    const txOutCount = block.firstTxOutIndex + BigInt(block.outputs.length);
+    this.#published = { blockCount: block.index + 1n, txOutCount };
+  }
+
+  #forgetPublished(): void {
+    this.#published = undefined;
+    this.#recent = new LruMap(Number(RECENT_BLOCKS));
+  }
+
   async readOriginKey(): Promise<Uint8Array | undefined> {
     return (await readLedgerBlock(this, 0n)).outputs[0]?.publicKey;
   }
 
-  spentIn(keyImage: Uint8Array, _?: BlockCount, range?: BlockRange): Promise<BlockIndex | undefined> {
-    return this.#findVerified("keyImage", keyImage, range);
+  spentIn(
+    keyImage: Uint8Array,
+    blockCount?: BlockCount,
+    range?: BlockRange,
+  ): Promise<BlockIndex | undefined> {
+    return this.#findVerified("keyImage", keyImage, blockCount, range);
   }
 
-  findTxOutBlock(publicKey: Uint8Array, _?: BlockCount, range?: BlockRange): Promise<BlockIndex | undefined> {
-    return this.#findVerified("output", publicKey, range);
+  findTxOutBlock(
+    publicKey: Uint8Array,
+    blockCount?: BlockCount,
+    range?: BlockRange,
+  ): Promise<BlockIndex | undefined> {
+    return this.#findVerified("output", publicKey, blockCount, range);
   }
 
-  async txOutIndex(publicKey: Uint8Array): Promise<bigint | undefined> {
-    const index = await this.#findVerified("output", publicKey);
+  async txOutIndex(publicKey: Uint8Array, blockCount?: BlockCount): Promise<bigint | undefined> {
+    const index = await this.#findVerified("output", publicKey, blockCount);
     if (index === undefined) return undefined;
     const block = await readLedgerBlock(this, index);
     return block.firstTxOutIndex + BigInt(findPosition(block, "output", publicKey));
   }
 
-  /** Returns the index of the verified block that contains a key. See `PaymentAccess.verifiesBlocks`. */
-  async #findVerified(kind: KeyKind, key: Uint8Array, range?: BlockRange): Promise<BlockIndex | undefined> {
+  /**
+   * Returns the index of the verified block that contains a key. See `PaymentAccess.verifiesBlocks`.
+   *
+   * @param minBlockCount The number of blocks that the result must cover. Defaults to the quorum's.
+   */
+  async #findVerified(
+    kind: KeyKind,
+    key: Uint8Array,
+    minBlockCount?: BlockCount,
+    range?: BlockRange,
+  ): Promise<BlockIndex | undefined> {
     const { fog } = this.#options;
     // Any Fog ledger height is accepted, because the response is only a hint.
     const request = kind === "output" ? fog.findTxOutBlock(key, 0n) : fog.spentIn(key, 0n);
     // A failure is equivalent to a withheld hint, so Fog cannot prevent a result that the range decides.
     const hint = await (range === undefined ? request : request.catch(() => undefined));
-    if (hint !== undefined) await this.#poll();
-    const { blockCount } = await this.heights();
+    const blockCount = await this.#countCovered(minBlockCount, hint);
     if (hint !== undefined && hint < blockCount) {
       if (findPosition(await readLedgerBlock(this, hint), kind, key) >= 0) return hint;
     }
@@ -187,6 +217,14 @@ export class VerifiedAccess implements LedgerAccess {
     const search = this.#searches.then(() => this.#search(kind, key, from, end));
     this.#searches = Promise.allSettled([search]);
     return search;
+  }
+
+  /** Returns the number of blocks that a lookup covers. */
+  async #countCovered(minimum: BlockCount | undefined, hint: BlockIndex | undefined): Promise<bigint> {
+    if (minimum === undefined) return (await this.readQuorumHeights()).blockCount;
+    if (hint !== undefined) await this.#poll();
+    const { blockCount } = await this.heights();
+    return blockCount > minimum ? blockCount : minimum;
   }
 
   async #search(kind: KeyKind, key: Uint8Array, from: bigint, to: bigint): Promise<BlockIndex | undefined> {
@@ -211,6 +249,8 @@ export class VerifiedAccess implements LedgerAccess {
         const known = this.revertibleBlockCount === undefined ? this.#polled?.heights : undefined;
         const heights = known !== undefined && known.blockCount > current.blockCount ? known : current;
         this.#polled = { heights, at: this.#clock.now() };
+        // Only a devnet's chain can become shorter.
+        if ((this.#published?.blockCount ?? 0n) > heights.blockCount) this.#forgetPublished();
         return heights;
       }, throwUnavailable)
       .finally(() => {

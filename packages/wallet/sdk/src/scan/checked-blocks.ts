@@ -10,14 +10,24 @@ export interface CheckedBlock {
 
 /**
  * Checks blocks with the view key and yields the results in order. Blocks are checked in batches, because most blocks
- * have few outputs. While the checker works, up to `batchesAhead` batches are read in advance.
+ * have few outputs. While the checker works, up to `batchesAhead` batches are read in advance. If a read fails, the
+ * earlier blocks are still yielded.
  */
 export async function* checkedBlocks(
   blocks: AsyncIterable<ScannedBlock> | Iterable<ScannedBlock>,
   checker: OutputChecker,
 ): AsyncGenerator<readonly CheckedBlock[]> {
   const inFlight: Promise<readonly CheckedBlock[]>[] = [];
-  for await (const batch of batchesOf(blocks, checker.batchSize)) {
+  let failure: { readonly error: unknown } | undefined;
+  async function* readUntilFailure() {
+    try {
+      yield* blocks;
+    } catch (error) {
+      failure = { error };
+    }
+  }
+
+  for await (const batch of batchesOf(readUntilFailure(), checker.batchSize)) {
     const checked = checkBatch(batch, checker);
     // Prevent an unhandled rejection if the batch fails before it is awaited.
     checked.catch(() => {});
@@ -25,10 +35,11 @@ export async function* checkedBlocks(
     if (inFlight.length >= checker.batchesAhead) yield await inFlight.shift()!;
   }
   for (const checked of inFlight) yield await checked;
+  if (failure !== undefined) throw failure.error;
 }
 
 async function* batchesOf(
-  blocks: AsyncIterable<ScannedBlock> | Iterable<ScannedBlock>,
+  blocks: AsyncIterable<ScannedBlock>,
   batchSize: number,
 ): AsyncGenerator<readonly ScannedBlock[]> {
   let batch: ScannedBlock[] = [];

@@ -3,7 +3,11 @@ import type { SyncOptions } from "../account/account-source.ts";
 import type { OptionTypes } from "../check-options.ts";
 import type { EventOptions } from "./event-stream.ts";
 
-export const SYNC_OPTIONS: OptionTypes<SyncOptions> = { signal: "signal", onProgress: "function" };
+export const SYNC_OPTIONS: OptionTypes<SyncOptions> = {
+  signal: "signal",
+  onProgress: "function",
+  acceptsLag: "internal",
+};
 
 export const EVENT_OPTIONS: OptionTypes<EventOptions> = {
   signal: "signal",

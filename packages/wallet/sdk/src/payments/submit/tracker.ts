@@ -75,7 +75,7 @@ export class Tracker {
       options.clock,
       (id) => this.find(id)?.state.intent !== undefined,
       async (record) => {
-        await options.sync.syncLedger({ signal: this.closing });
+        await options.sync.syncLedger({ acceptsLag: true, signal: this.closing });
         await abortable(options.settler.settle(record, { canRebuild: true }), this.closing);
       },
     );
@@ -319,7 +319,7 @@ export class Tracker {
     try {
       const { blockCount } = await abortable(network.networkState(), signal);
       for (let syncs = 0; syncs < MAX_CATCH_UP_SYNCS; syncs++) {
-        await sync.syncLedger(signal && { signal });
+        await sync.syncLedger({ acceptsLag: true, ...(signal && { signal }) });
         const isCurrent = sync.source.outputs.blockCount >= blockCount;
         await abortable(
           settler.settleAll((id) => this.find(id)?.canRebuild === true),

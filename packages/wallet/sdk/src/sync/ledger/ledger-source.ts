@@ -7,10 +7,12 @@ import type {
   RecoverOptions,
   ServiceHeights,
   SourceSyncOptions,
+  SyncOptions,
 } from "../../account/account-source.ts";
 import type { Spending, Spends } from "../../account/state/key-image-log.ts";
 import type { WalletState } from "../../account/state/wallet-state.ts";
 import type { Subaddresses } from "../../account/subaddresses/subaddress-book.ts";
+import { SdkError } from "../../error.ts";
 import { missingBlock } from "../../network/call-failure.ts";
 import type { LedgerAccess, LedgerHeights } from "../../network/ledger-access.ts";
 import { readLedgerBlock } from "../../network/read-ledger-block.ts";
@@ -32,13 +34,15 @@ const MIN_OUTPUTS_FOR_THREADS = 20_000n;
 export class LedgerSource implements AccountSource {
   readonly outputs: WalletState;
   readonly pollInterval = 50;
+  readonly followsQuorum: boolean;
   readonly prepareRepair?: NonNullable<AccountSource["prepareRepair"]>;
   rereadCount = 0;
   readonly #ledger: LedgerAccess;
   readonly #viewPrivateKey: Scalar;
   readonly #logRecords: WalletRecords | undefined;
   #blockCount = 0n;
-  #storedBlockCount: bigint | undefined;
+  /** The block count including the blocks that cannot be read yet. */
+  #knownBlockCount = 0n;
   #isLedgerChecked = false;
   /** The untrusted source that may name an output before the first block. It is released once the scan starts. */
   #fog: AccountSource | undefined;
@@ -57,6 +61,7 @@ export class LedgerSource implements AccountSource {
     this.#logRecords = ledger.verifiesBlocks ? undefined : logRecords;
     this.#ledger = ledger;
     this.outputs = outputs;
+    this.followsQuorum = ledger.readQuorumHeights !== undefined;
     this.#viewPrivateKey = viewPrivateKey;
     if (ledger.verifiesBlocks) this.prepareRepair = (options) => this.#scanOldBlocks(options);
     this.#startChecks();
@@ -66,20 +71,52 @@ export class LedgerSource implements AccountSource {
   }
 
   get heights(): ServiceHeights {
-    return { ledger: this.#blockCount, known: this.#storedBlockCount ?? this.#blockCount };
+    // An archive's height is known only from the blocks that it has supplied.
+    const ledger = this.followsQuorum ? this.outputs.blockCount : this.#blockCount;
+    return { ledger, known: this.#knownBlockCount };
   }
 
   async sync(options: SourceSyncOptions): Promise<void> {
     const { signal } = options;
-    const { outputs } = this;
-    const heights: LedgerHeights = await abortable(
-      this.#ledger.heights?.() ?? this.#ledger.networkState(),
-      signal,
-    );
-    await abortable(this.#requireSameLedger(heights), signal);
-    const { blockCount } = heights;
+    const heights = await abortable(this.#readTarget(options), signal);
+    this.#noteHeights(heights);
+    try {
+      await abortable(this.#requireSameLedger(heights), signal);
+      await this.#syncTo(heights, options);
+    } catch (error) {
+      const behind = this.#knownBlockCount - this.outputs.blockCount;
+      throw this.followsQuorum && behind > 0n ? addLag(error, behind) : error;
+    }
+    if (!options.acceptsLag) await this.#noteLaterBlocks(signal);
+  }
+
+  /** Records the blocks that the quorum has added during a long sync, so that its snapshot reports them as missing. */
+  async #noteLaterBlocks(signal: AbortSignal | undefined): Promise<void> {
+    // The sync has reached its target, so it succeeds even if the nodes no longer respond.
+    const poll = this.#ledger.readQuorumHeights?.({ acceptsRecent: true }).catch(() => undefined);
+    const latest = poll && (await abortable(poll, signal));
+    if (latest !== undefined) this.#noteHeights(latest);
+  }
+
+  /** Returns the size of the chain that a sync must reach. */
+  #readTarget({ acceptsLag }: SyncOptions): Promise<LedgerHeights> {
+    return (acceptsLag ? undefined : this.#ledger.readQuorumHeights?.()) ?? this.#readAvailable();
+  }
+
+  #readAvailable(): Promise<LedgerHeights> {
+    return this.#ledger.heights?.() ?? this.#ledger.networkState();
+  }
+
+  #noteHeights({ blockCount, storedBlockCount }: LedgerHeights): void {
+    const quorum = this.followsQuorum ? this.#ledger.findQuorumBlockCount?.() : undefined;
     this.#blockCount = blockCount;
-    this.#storedBlockCount = heights.storedBlockCount;
+    this.#knownBlockCount = quorum ?? storedBlockCount ?? blockCount;
+  }
+
+  async #syncTo(heights: LedgerHeights, options: SourceSyncOptions): Promise<void> {
+    const { signal } = options;
+    const { outputs } = this;
+    const { blockCount } = heights;
     if (blockCount < outputs.blockCount) return;
     if (this.#fog !== undefined) {
       await this.#fog.sync({ ...(signal && { signal }) });
@@ -142,13 +179,15 @@ export class LedgerSource implements AccountSource {
   /** Checks that the ledger has the blocks that the state has applied. */
   async #requireAppliedBlocks(): Promise<void> {
     const { blockCount } = this.outputs;
-    const heights = await (this.#ledger.heights?.() ?? this.#ledger.networkState());
+    const heights = await this.#readAvailable();
     if (heights.blockCount < blockCount) throw missingBlock("NodeUnavailable", heights.blockCount);
     await this.#requireSameLedger(heights);
   }
 
-  async #scanEarlier(firstBlock: bigint, options: RecoverOptions): Promise<() => Promise<void>> {
+  async #scanEarlier(firstBlock: bigint, recovery: RecoverOptions): Promise<() => Promise<void>> {
     const { outputs } = this;
+    // This scan only has to reach the account's own.
+    const options = { ...recovery, acceptsLag: true };
     const scan = outputs.openEarlierScan(firstBlock);
     const source = new LedgerSource(this.#ledger, scan, this.#viewPrivateKey);
     source.#readBlocks = (from, to, signal) => this.#readOldBlocks(from, to, signal);
@@ -205,14 +244,15 @@ export class LedgerSource implements AccountSource {
     }
   }
 
-  applyBlock(block: ScannedBlock, { blockCount, highestTokenId }: LedgerHeights): boolean {
+  applyBlock(block: ScannedBlock, heights: LedgerHeights): boolean {
     const { outputs } = this;
+    const { highestTokenId } = heights;
     if (!this.#isLedgerChecked || block.index !== outputs.blockCount) return false;
     if (outputs.hasUnchecked || outputs.recheckFrom > 0n || outputs.keyImageLog.needsPageOut) return false;
     const checked = checkHere([block], { viewPrivateKey: this.#viewPrivateKey, highestTokenId });
     // Finding an output's subaddress can take too long for a synchronous call.
     if (checked.opened.length > 0) return false;
-    this.#blockCount = blockCount;
+    this.#noteHeights(heights);
     outputs.apply(block, checked);
     return true;
   }
@@ -303,4 +343,12 @@ export class LedgerSource implements AccountSource {
   storedPieces(): readonly ContentPiece[] {
     return this.outputs.storedPieces();
   }
+}
+
+/** Adds the number of missing blocks to a `NodeUnavailable` error, and returns any other error unchanged. */
+function addLag(error: unknown, blocksBehind: bigint): unknown {
+  if (!(error instanceof SdkError && error.is("NodeUnavailable"))) return error;
+  const message = `the wallet is ${blocksBehind} block(s) behind the network, because ${error.message}`;
+  const { retryable, cause, data } = error;
+  return new SdkError("NodeUnavailable", message, { retryable, cause, data: { ...data, blocksBehind } });
 }

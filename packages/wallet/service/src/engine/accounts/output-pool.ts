@@ -72,7 +72,7 @@ export class OutputPool {
       for (const [tokenId, size] of sizes) {
         if (this.isPaused(account) || isPayingItself(account, tokenId)) continue;
         if (!isPoolShort(txos.listSpendable(tokenId, size.minValue, size.outputs).length, size)) continue;
-        if (next !== undefined) await wallet.catchUp({ signal });
+        if (next !== undefined) await wallet.catchUp({ signal, acceptsLag: true });
         for (const { input, payees, amount } of await this.#plan(account, tokenId, size, next)) {
           const payee = { to: account.mainAddress, amount, tokenId };
           const inputs = [input.txo.txOut.publicKey];

@@ -89,7 +89,7 @@ async function isPaid({ wallet, txos }: AccountWallet, { id, status, keyImages }
   const hasSpentInput = keyImages.some((keyImage) => txos.find(keyImage) === undefined);
   if (status.state === "void" || !hasSpentInput) return false;
   // After a failure, the payment stays open, so its status is still correct.
-  await wallet.catchUp().catch(() => {});
+  await wallet.catchUp({ acceptsLag: true }).catch(() => {});
   return (await wallet.payment(id))?.status.state === "paid";
 }
 

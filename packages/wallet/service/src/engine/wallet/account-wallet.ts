@@ -374,7 +374,7 @@ export class AccountWallet {
       if (this.isClosed) return;
       const lookups = this.#lookups;
       const blockCount = await this.wallet
-        .catchUp({ signal: this.#closing.signal })
+        .catchUp({ signal: this.#closing.signal, acceptsLag: true })
         .catch((error: unknown) => {
           this.#isReverted ||=
             error instanceof SdkError && error.is("StoredState") && error.data.reason === "reverted";
