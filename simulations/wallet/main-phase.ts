@@ -23,6 +23,7 @@ import { recover } from "./actors/recovery.ts";
 import { paySeries } from "./actors/series.ts";
 import type { Session } from "./actors/session.ts";
 import { acceptOffer, makeOffer } from "./actors/swaps.ts";
+import { readVerifiedBlocks } from "./actors/verified-reads.ts";
 import { startObserver } from "./adversaries/observer.ts";
 import { Purse } from "./adversaries/purse.ts";
 import { ViewKeyHolder } from "./adversaries/view-key-holder.ts";
@@ -92,6 +93,7 @@ function operationsOf(cast: Cast): Action[] {
     nonFogFunds: random.once(2) ? [bySigner(recover)] : [],
     storeLoss: [loseStore],
     upgrade: [upgrade],
+    verifiedBlocks: [() => readVerifiedBlocks(cast)],
     following: [() => followBlocks(cast)],
   };
   return [

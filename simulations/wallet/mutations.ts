@@ -542,6 +542,32 @@ export const MUTATIONS: readonly WalletMutation[] = [
     ],
   },
   {
+    // A sync of verified blocks ends with the blocks that the archives have supplied within a moment.
+    name: "partial-read",
+    violates: "hiddenLag",
+    features: ["verifiedBlocks"],
+    edits: [
+      {
+        file: `${SDK}/sync/ledger/ledger-source.ts`,
+        find: "(acceptsLag ? undefined : this.#ledger.readQuorumHeights?.()) ?? ",
+        replace: "",
+      },
+    ],
+  },
+  {
+    // The quorum's height does not reach the snapshot.
+    name: "unreported-lag",
+    violates: "hiddenLag",
+    features: ["verifiedBlocks"],
+    edits: [
+      {
+        file: `${SDK}/sync/ledger/ledger-source.ts`,
+        find: "return { ledger, known: this.#knownBlockCount };",
+        replace: "return { ledger, known: ledger };",
+      },
+    ],
+  },
+  {
     // A ring is sorted, but its membership proofs keep their original order.
     name: "unsorted-proofs",
     violates: "invalidTransaction",

@@ -1,6 +1,6 @@
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { FuzzRandom } from "../fuzz/random.ts";
-import { FAULTS, type Fault, FOLLOWING_FAULTS } from "./world/faults.ts";
+import { ARCHIVE_FAULTS, FAULTS, type Fault, FOLLOWING_FAULTS } from "./world/faults.ts";
 import {
   FRAGMENTED_COINS,
   MAIN_COINS,
@@ -57,7 +57,8 @@ const CONCURRENT_MERGES_ODDS = 25;
 /** The odds of a run with only one round of merges, which crashes and faults interrupt. */
 const MERGE_ROUNDS_ODDS = 25;
 
-export type Feature = keyof typeof FEATURE_ODDS | "concurrentMerges" | "mergeRounds" | "following";
+export type Feature =
+  keyof typeof FEATURE_ODDS | "concurrentMerges" | "mergeRounds" | "following" | "verifiedBlocks";
 
 const FEATURES = Object.keys(FEATURE_ODDS).filter(
   (name): name is keyof typeof FEATURE_ODDS => name in FEATURE_ODDS,
@@ -135,7 +136,18 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
     tombstoneDistance: BigInt(3 + random.below(5)),
   };
   const following = new FuzzRandom(seed, 6);
-  return hasFog && !following.once(3) ? addFollowing(plan, following) : plan;
+  const followed = hasFog && !following.once(3) ? addFollowing(plan, following) : plan;
+  const verifying = new FuzzRandom(seed, 8);
+  return hasFog && verifying.once(3) ? addVerifiedBlocks(followed, verifying) : followed;
+}
+
+/** Adds a device that finds its outputs in verified blocks, and faults of its archives. */
+function addVerifiedBlocks(plan: Plan, random: FuzzRandom): Plan {
+  return {
+    ...plan,
+    features: new Set([...plan.features, "verifiedBlocks"]),
+    faults: [...plan.faults, ...ARCHIVE_FAULTS.filter(() => !random.once(3))],
+  };
 }
 
 /** Makes the plan's Fog wallets follow blocks. The run starts shortly before their catch-up at 32 blocks. */

@@ -38,6 +38,16 @@ test("a sample of seeds violates no property, and each seed is reproducible", as
   for (const run of [...runs.slice(0, 4), ...following]) expect(await simulateWallet(run.seed)).toEqual(run);
 }, 120_000);
 
+test("with slow, lagging and dead archives, a wallet with verified blocks is current or reports its lag", async () => {
+  const runs: WalletSimulation[] = [];
+  const hasOccurred = (name: string) => runs.some(({ counts }) => counts[name]);
+  for (let seed = 1; !hasOccurred("verifiedReads") || !hasOccurred("stalledReads"); seed++) {
+    if (planOf(seed, false).features.has("verifiedBlocks")) runs.push(await simulateWallet(seed));
+    expect(runs.length).toBeLessThan(SEEDS);
+  }
+  expect(describeFailures(runs)).toBe("");
+}, 120_000);
+
 test("the consensus rules accept the wallets' real signatures and proofs, with and without Fog", async () => {
   const runs: WalletSimulation[] = [];
   for (let seed = 1; seed <= REAL_PROOF_SEEDS; seed++)

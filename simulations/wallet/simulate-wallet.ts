@@ -79,6 +79,8 @@ export async function simulateWallet(
       discardedWaiting: history.discarded.length,
       cancelled: history.cancelled.size,
       authorizations: history.authorizations.length,
+      verifiedReads: history.reads.filter(({ hasSucceeded }) => hasSucceeded).length,
+      stalledReads: history.reads.filter(({ hasSucceeded }) => !hasSucceeded).length,
       crashes: history.crashes,
       faults: world.faults.count,
       ...following.counts,

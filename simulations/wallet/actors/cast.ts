@@ -37,6 +37,10 @@ export class Cast {
     }
     if (features.has("offline"))
       devices.push(new Device(world, { name: "V", custody: "offlineSigner", usesFog, programCount: 1 }));
+    if (features.has("verifiedBlocks"))
+      devices.push(
+        new Device(world, { name: "W", custody: "spendKey", usesFog, verifiesBlocks: true, programCount: 1 }),
+      );
     this.programs = devices.flatMap(({ programs }) => programs);
   }
 

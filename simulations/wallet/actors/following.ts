@@ -14,7 +14,7 @@ const SPAN = 14;
 /** Opens every Fog wallet, and then pays, restarts and uses them while they follow blocks. */
 export async function followBlocks(cast: Cast): Promise<void> {
   const { world } = cast;
-  const programs = cast.programs.filter(({ device }) => device.usesFog);
+  const programs = cast.programs.filter(({ device }) => device.usesFog && !device.verifiesBlocks);
   const onSomeProgram = (work: (session: Session) => Promise<unknown>) => () =>
     world.random.pick(programs).run(work);
   const deposit = (txOut: TxOut) => () => world.mint([txOut]);

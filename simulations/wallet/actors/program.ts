@@ -4,6 +4,7 @@ import { markLocal } from "../../../packages/wallet/sdk/src/signing/transaction-
 import { EventHub } from "../../../packages/wallet/sdk/src/wallet/wallet-events.ts";
 import { keyImagesFor } from "../../../packages/wallet/service/src/testing/bare-signer.ts";
 import { MortalProcess } from "../mortal-process.ts";
+import { connectArchives } from "../world/archives.ts";
 import { connectHeldRequests } from "../world/held-requests.ts";
 import { connectNodes, remoteCallFrom } from "../world/nodes.ts";
 import { openSimulatedWallet } from "../world/open-wallet.ts";
@@ -17,6 +18,8 @@ interface DeviceOptions {
   readonly name: string;
   readonly custody: KeyCustody;
   readonly usesFog: boolean;
+  /** Whether Fog supplies only rings, and the outputs come from verified blocks. */
+  readonly verifiesBlocks?: boolean;
   readonly programCount: number;
 }
 
@@ -24,10 +27,12 @@ interface DeviceOptions {
 export class Device {
   readonly custody: KeyCustody;
   readonly usesFog: boolean;
+  readonly verifiesBlocks: boolean;
   readonly programs: readonly Program[];
   store: PlainRecords;
 
-  constructor(world: World, { name, custody, usesFog, programCount }: DeviceOptions) {
+  constructor(world: World, { name, custody, usesFog, verifiesBlocks = false, programCount }: DeviceOptions) {
+    this.verifiesBlocks = verifiesBlocks;
     this.usesFog = usesFog;
     this.custody = custody;
     this.store = new PlainRecords(name);
@@ -104,7 +109,7 @@ export class Program {
 
   async #open(process: MortalProcess): Promise<Session> {
     const world = this.#world;
-    const { store, custody, usesFog } = this.device;
+    const { store, custody, usesFog, verifiesBlocks } = this.device;
     const fog = usesFog ? world.fog : undefined;
     // The mode is chosen at each start, because one store must open in both.
     const isPaged = world.plan.features.has("paged") && !world.random.once(4);
@@ -117,8 +122,10 @@ export class Program {
     };
     const call = remoteCallFrom(world, process);
     const nodes = connectNodes(world, call, (tx) => world.expose(store.name, tx.prefix, tx));
-    const access: LedgerAccess | FogAccess = fog?.connect(nodes, call, clock) ?? nodes;
-    const follows = fog !== undefined && world.plan.features.has("following");
+    const overFog = fog?.connect(nodes, call, clock);
+    const access: LedgerAccess | FogAccess =
+      overFog && verifiesBlocks ? connectArchives(world, overFog, call, clock) : (overFog ?? nodes);
+    const follows = fog !== undefined && !verifiesBlocks && world.plan.features.has("following");
     if (follows) Object.assign(access, { heldRequests: connectHeldRequests(world, fog, call) });
     const events = new EventHub();
     const wallet = await openSimulatedWallet(world, {

@@ -28,6 +28,7 @@ export type Property =
   | "keystreamReuse"
   | "wrongBalance"
   | "hiddenFunds"
+  | "hiddenLag"
   | "lostOutput"
   | "inventedBlocks"
   | "wrongSummary"
@@ -116,6 +117,17 @@ export interface BalanceReport {
   readonly hasSearchedNewSubaddress: boolean;
 }
 
+/** A wallet's snapshot after a read of verified blocks has succeeded or stalled. */
+export interface ReadReport {
+  readonly by: string;
+  readonly label: string;
+  /** The ledger's block count when the read started. */
+  readonly target: bigint;
+  readonly hasSucceeded: boolean;
+  readonly blockCount: bigint;
+  readonly behind: bigint;
+}
+
 /** All entries of `wallet.history`, with the balance at the time. */
 export interface Listing {
   readonly store: string;
@@ -173,6 +185,7 @@ export class History {
   readonly voids: VoidReport[] = [];
   readonly keyErrors: KeyErrorReport[] = [];
   readonly balances: BalanceReport[] = [];
+  readonly reads: ReadReport[] = [];
   readonly summaries: SummaryReport[] = [];
   readonly forgeries: Forgery[] = [];
   readonly listings: Listing[] = [];

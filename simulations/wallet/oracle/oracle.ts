@@ -2,6 +2,7 @@ import type { Ledger } from "../world/ledger.ts";
 import { checkBalances } from "./check-balances.ts";
 import { checkEntries } from "./check-entries.ts";
 import { checkKeptOutputs, checkTimes } from "./check-following.ts";
+import { checkFreshness } from "./check-freshness.ts";
 import { checkHints } from "./check-hints.ts";
 import { checkKeyErrors } from "./check-key-errors.ts";
 import { checkLookups } from "./check-lookups.ts";
@@ -34,6 +35,7 @@ export function findViolations(history: History, ledger: Ledger): Violation[] {
     ...checkSeries(history, facts),
     ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
+    ...checkFreshness(history),
     ...checkKeptOutputs(history, facts),
     ...checkTimes(history, ledger.blocks),
     ...checkPrivacy(history),

@@ -36,7 +36,10 @@ const FOLLOWING_ODDS = {
   lateRecord: 1,
 };
 
-const ALL_ODDS = { ...ODDS, ...FOLLOWING_ODDS };
+/** The odds that a request for a verified block starts one of the faults in `archives.ts`. */
+const ARCHIVE_ODDS = { slowArchive: 4, laggingArchive: 4, deadArchive: 6 };
+
+const ALL_ODDS = { ...ODDS, ...FOLLOWING_ODDS, ...ARCHIVE_ODDS };
 
 export type Fault = keyof typeof ALL_ODDS;
 
@@ -44,6 +47,7 @@ export const FAULTS = Object.keys(ODDS).filter((name): name is Fault => name in 
 export const FOLLOWING_FAULTS = Object.keys(FOLLOWING_ODDS).filter(
   (name): name is Fault => name in FOLLOWING_ODDS,
 );
+export const ARCHIVE_FAULTS = Object.keys(ARCHIVE_ODDS).filter((name): name is Fault => name in ARCHIVE_ODDS);
 
 /** Decides when the faults that are enabled in a run occur. */
 export class Faults {

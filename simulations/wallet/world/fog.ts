@@ -1,7 +1,8 @@
 import type { EnclaveCall, HeldResponse } from "@mobilecoin-ts/fog/client";
 import { MemoryLedgerService } from "@mobilecoin-ts/fog/testing";
 import { abortable } from "@mobilecoin-ts/runtime";
-import type { Clock, FogAccess } from "@mobilecoin-ts/sdk";
+import type { Clock } from "@mobilecoin-ts/sdk";
+import type { FogNetwork } from "@mobilecoin-ts/sdk/fog";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import type { HeldRequest } from "../../../packages/wallet/sdk/src/network/block-watcher.ts";
 import type { Nodes } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
@@ -97,7 +98,7 @@ export class Fog {
   }
 
   /** Returns the network as a Fog wallet sees it. Every request goes through `call`. */
-  connect(nodes: Nodes, call: Step, clock: Clock): FogAccess {
+  connect(nodes: Nodes, call: Step, clock: Clock): FogNetwork {
     const queryView: EnclaveCall = async ({ plaintext, aad }) => this.#view.query(plaintext, aad);
     const reports = { resolverFor: async () => FOG_RESOLVER };
     return connectToFog({ queryView, ledgerService: this.#service, reports, nodes }, call, clock);

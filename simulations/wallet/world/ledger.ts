@@ -23,7 +23,8 @@ export interface Block extends ScannedBlock {
 /** A ledger that enforces the consensus rules. It checks rings, signatures and proofs only if it has a `ProofChecker`. */
 export class Ledger {
   readonly blocks: Block[] = [];
-  readonly headers: Pick<MemoryLedger, "append" | "readLedgerSizes"> = new MemoryLedger();
+  /** The same chain with headers, for the wallets that check them. */
+  readonly headers = new MemoryLedger();
   readonly proofs: ProofChecker | undefined;
   minimumFees = feesOf(100n);
   blockVersion = BLOCK_VERSION;
@@ -135,7 +136,7 @@ export class Ledger {
     };
     this.blocks.push(block);
     this.#outputs.push(...outputs);
-    this.headers.append(outputs);
+    this.headers.append(outputs, block.keyImages);
     this.proofs?.append(outputs);
     return block;
   }
