@@ -1,7 +1,8 @@
 import { burnAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
+import { giftCodeShortHash } from "@mobilecoin-ts/transaction";
 import { hasChangeMemo, type MemoReader, type MemoReading, readChangeMemo } from "../account/memo-reader.ts";
-import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
+import { isGift, type UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { sumOf } from "../payments/plan/inputs.ts";
 import { type Flows, locateEntry } from "./block-flows.ts";
 import type { HistoryEntry, HistoryKind } from "./entry.ts";
@@ -41,9 +42,20 @@ export function readMemoEntries(memos: MemoReader, flows: Flows, isAdopted = fal
     return readings.map((reading) => {
       const entry = { ...toEntry(flows, reading), ...describeOwnPayee(memos, reading) };
       // The unexplained outflow may include change that is listed as received, because its memo could be forged.
-      return hasLooseChange && reading.source === undefined ? { ...entry, isIncomplete: true } : entry;
+      const mayIncludeChange = hasLooseChange && reading.source === undefined;
+      return mayIncludeChange || lacksFunding(flows, reading) ? { ...entry, isIncomplete: true } : entry;
     });
   });
+}
+
+/** Returns whether an inflow comes from the account's own transaction, although no known input has paid for it. */
+function lacksFunding({ received, spent }: Flows, { entry, source }: MemoReading): boolean {
+  if (entry.kind !== "received") return false;
+  // Only the account pays its change subaddress. A swap's outputs there have no memos, and its input can have another token.
+  if (source === undefined) return spent.length === 0;
+  if (!isGift(source)) return false;
+  const hash = giftCodeShortHash(source.txOut.publicKey);
+  return received.some(({ memo }) => memo?.kind === "giftCodeFunding" && equalBytes(memo.giftCodeHash, hash));
 }
 
 function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {

@@ -37,17 +37,19 @@ export function explainPayment(
     const outputKeys = attempt.outputs.map(({ publicKey }) => publicKey);
     const flows = selectFlows(block, [...attempt.keyImages, ...attempt.inputs], outputKeys);
     if (flows.received.length + flows.spent.length === 0) continue;
-    // A swap or a claim has one input that belongs to another account.
-    const ownInputs =
-      Math.max(attempt.keyImages.length, attempt.inputs.length) -
-      Number(terms.purpose === "swap" || terms.purpose === "claimGift");
-    const lacksInputs = flows.spent.length < ownInputs;
+    const lacksInputs = flows.spent.length < countOwnInputs(flows, attempt, terms.purpose);
     const isUnverified = lacksInputs && memos.mayHaveSpentMore(block.blockIndex, attempt.feeTokenId);
     if (!isPaid && ((lacksInputs && !isUnverified) || !mayHaveLanded(flows, attempt))) continue;
     const description =
       terms.purpose === "adopted"
         ? describeAdopted(memos, flows, attempt, isUnverified)
-        : describeBuilt(memos, flows, attempt, { ...terms, purpose: terms.purpose }, isUnverified);
+        : describeBuilt(
+            memos,
+            flows,
+            attempt,
+            { ...terms, purpose: terms.purpose },
+            { lacksInputs, isUnverified },
+          );
     const origin = isPaid ? "thisStore" : "unsettled";
     return {
       flows,
@@ -55,6 +57,18 @@ export function explainPayment(
     };
   }
   return undefined;
+}
+
+/** Returns the number of a transaction's inputs that belong to the account. */
+function countOwnInputs(
+  flows: Flows,
+  { keyImages, inputs, outputs }: AttemptSummary,
+  purpose: PaymentSummary["terms"]["purpose"],
+): number {
+  // The maker's outputs have no recorded amounts. If the account received one, it has taken its own offer.
+  const isMaker = outputs.some((output) => output.amount === undefined && findReceived(flows, output));
+  const hasOthersInput = purpose === "claimGift" || (purpose === "swap" && !isMaker);
+  return Math.max(keyImages.length, inputs.length) - Number(hasOthersInput);
 }
 
 /**
@@ -77,13 +91,19 @@ function mayHaveLanded(flows: Flows, { outputs, failure, tombstoneBlock }: Attem
   });
 }
 
-/** @param isUnverified Whether the transaction has inputs that the wallet cannot recognize as spent. */
+interface InputGaps {
+  /** Whether the flows lack one of the account's inputs. */
+  readonly lacksInputs: boolean;
+  /** Whether the reason may be that the wallet lacks its key image. */
+  readonly isUnverified: boolean;
+}
+
 function describeBuilt(
   memos: MemoReader,
   flows: Flows,
   { outputs, fee: feeValue, feeTokenId }: AttemptSummary,
   { purpose, tokenId, amount: value }: PaymentSummary["terms"] & { readonly purpose: keyof typeof KINDS },
-  isUnverified: boolean,
+  { lacksInputs, isUnverified }: InputGaps,
 ): Description {
   const fee = { value: feeValue, tokenId: feeTokenId };
   // Every payment has at least one leg, and the legs come first.
@@ -101,10 +121,10 @@ function describeBuilt(
   if (kind === "sent" && payees.every(({ subaddressIndex }) => subaddressIndex !== undefined))
     kind = "selfTransfer";
   // A transaction's inputs add up to its outputs and its fee.
-  const spent =
-    isUnverified && addsFee
-      ? [{ amount: fee }, ...outputs.flatMap(({ amount }) => (amount ? { amount } : []))]
-      : flows.spent;
+  const derivesInputs = isUnverified && addsFee;
+  const spent = derivesInputs
+    ? [{ amount: fee }, ...outputs.flatMap(({ amount }) => (amount ? { amount } : []))]
+    : flows.spent;
   return {
     ...locateEntry(flows, anchor.publicKey),
     kind,
@@ -116,6 +136,7 @@ function describeBuilt(
     payeeCount: payees.length,
     subaddressIndex: kind === "giftReceived" ? change?.subaddressIndex : undefined,
     paymentRequestId: memo !== undefined && "paymentRequestId" in memo ? memo.paymentRequestId : undefined,
+    ...(lacksInputs && !derivesInputs && { isIncomplete: true }),
   };
 }
 
@@ -146,13 +167,15 @@ function describeAdopted(
   }
   const tokenId = loss?.tokenId ?? attempt.feeTokenId;
   const hasAllInputs = flows.spent.length === attempt.keyImages.length;
+  // Only a swap is expected to have an input from another account.
+  const ownInputs = attempt.keyImages.length - Number(loss !== undefined && gain !== undefined);
   const hasChange = flows.received.length + flows.locks.length > 0;
   const unnamed = {
     ...locateEntry(flows, attempt.outputs[0]?.publicKey ?? tokenId),
     counterparties: [],
     balanceChanges,
-    // Only a swap is expected to have an input from another account. Without change, the loss may include it.
-    isIncomplete: isUnverified || !hasChange || !(hasAllInputs || (loss && gain)),
+    // Without change, the loss may include it.
+    isIncomplete: isUnverified || !hasChange || flows.spent.length < ownInputs,
   };
   if (loss === undefined && gain !== undefined) {
     const sole = entries.length === 1 ? entries[0] : undefined;
