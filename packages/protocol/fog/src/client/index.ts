@@ -25,6 +25,6 @@ export {
   type TxOutPlaces,
 } from "./ledger-client.ts";
 export type { ProvenTxOut } from "./proven-tx-outs.ts";
-export type { ReceivedTxOut } from "./received-tx-outs.ts";
+export type { FoundOutput, ReceivedTxOut } from "./received-tx-outs.ts";
 export { fetchReportList, ReportSource, type ReportSourceOptions } from "./report-source.ts";
 export { queryView, type SearchOutcome, type ViewReply } from "./view-client.ts";

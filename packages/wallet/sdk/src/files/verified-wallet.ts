@@ -6,10 +6,10 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { f, message } from "@mobilecoin-ts/wire";
 import { HistoryArchive } from "../account/archive/history-archive.ts";
 import { ACCOUNT_STATE, recordIdOf, VERIFIED_START } from "../account/state/account-records.ts";
+import { isDamagedState } from "../account/state/stored-state.ts";
 import { WalletState } from "../account/state/wallet-state.ts";
 import type { VerifiedAccess } from "../network/verified-access.ts";
 import { viewKeyOf } from "../signing/account-keys.ts";
-import { isDamagedState } from "../wallet/restore-wallet.ts";
 import type { VerifiedBlocks, VerifiedBlocksOptions } from "../wallet/verified-blocks.ts";
 import { connectVerifiedBlocks } from "./verified-connection.ts";
 

@@ -73,7 +73,7 @@ async function keepSynced(source: EventSource, options: EventOptions, stop: Abor
   const sync = () => source.sync({ signal: stop }).catch(report);
   if (pollInterval !== undefined) {
     while (!stop.aborted) {
-      await sync();
+      await source.background.run(sync);
       await pause(source.clock, pollInterval, stop);
     }
     return;
@@ -90,7 +90,12 @@ async function keepSynced(source: EventSource, options: EventOptions, stop: Abor
   const page = followVisibility(pageVisibility);
   const restoreHeightChecks = source.slowHeightChecks();
   try {
-    const wallet = { ...source, sync: options.runSync ?? sync, follow, onIdle };
+    const wallet = {
+      ...source,
+      sync: () => source.background.run(options.runSync ?? sync),
+      follow: () => source.background.run(follow),
+      onIdle,
+    };
     await new SyncScheduler(wallet, options.activity ?? page.activity, stop).run();
   } finally {
     restoreHeightChecks?.();

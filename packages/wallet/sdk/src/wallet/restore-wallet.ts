@@ -2,15 +2,16 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import type { AccountSource } from "../account/account-source.ts";
 import { HistoryArchive } from "../account/archive/history-archive.ts";
 import { ACCOUNT_STATE, loadIssued, recordIdOf, VERIFIED_START } from "../account/state/account-records.ts";
-import { isCodedError } from "../error.ts";
+import { isDamagedState } from "../account/state/stored-state.ts";
 import { readFormerFogState } from "../migrations/account-state.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
+import { FoundOutputLog } from "../sync/fog/found-output-log.ts";
 import { openSource, type SourceOptions } from "../sync/open-source.ts";
 import { OpenWallet } from "./opened-wallet.ts";
 import type { OpenedWalletOptions } from "./wallet-core.ts";
 
 export interface RestoreOptions
-  extends Omit<OpenedWalletOptions, "access" | "source" | "damaged">,
+  extends Omit<OpenedWalletOptions, "access" | "source" | "foundLog" | "damaged">,
     Omit<SourceOptions, "stored" | "issued"> {
   readonly access: FogAccess | LedgerAccess;
   /** The kinds of records that were found damaged. Restoring adds to this set. */
@@ -40,7 +41,9 @@ export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet
     ? undefined
     : (own ?? (isOverFog ? await readFormerFogState(records) : undefined));
   const source = await openStored({ ...options, issued: { overFog, overLedger } }, stored);
-  const wallet = new OpenWallet({ ...options, source });
+  const foundLog = source.found && new FoundOutputLog(records, source.found);
+  await (options.rescan ? foundLog?.discard() : foundLog?.restore());
+  const wallet = new OpenWallet({ ...options, source, foundLog });
   await wallet.resume();
   return wallet;
 }
@@ -61,9 +64,4 @@ async function openStored(
     damaged.add(ACCOUNT_STATE);
     return openStored(options, undefined);
   }
-}
-
-/** Returns whether an error shows that a stored account state is unusable. */
-export function isDamagedState(error: unknown): boolean {
-  return isCodedError(error) && ["StoredState", "StoreDamaged"].includes(error.code);
 }

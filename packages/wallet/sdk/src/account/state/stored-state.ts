@@ -2,6 +2,7 @@ import { shortAddressHash, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex, concat, equalBytes } from "@mobilecoin-ts/crypto";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { type FieldsOf, f, message } from "@mobilecoin-ts/wire";
+import { isCodedError } from "../../error.ts";
 import { type ContentPiece, PiecedList } from "../../store/content-pieces.ts";
 import { type ChunkSummary, chunkCodec, type HistoryChunk, summaryCodec } from "../archive/history-chunk.ts";
 import { NO_HISTORY } from "../archive/spent-history.ts";
@@ -67,6 +68,8 @@ export interface StoredState extends StoredOutputs {
    * the caller has requested a restart, or the last scan contradicted a known output, so that either could be wrong.
    */
   readonly continuesAt?: BlockCount | undefined;
+  /** The number of entries of the `FoundOutputLog` that a Fog wallet's state includes. */
+  readonly foundCount?: bigint | undefined;
   /** A Fog wallet's recovery scan state, encoded as a nested `StoredState`. Empty if no scan has started. */
   readonly recovery: readonly ContentPiece[];
 }
@@ -115,6 +118,7 @@ interface Head
     | "recoveryCount"
     | "replacesAt"
     | "continuesAt"
+    | "foundCount"
     | "spendChecks"
   > {
   readonly version: number;
@@ -171,6 +175,7 @@ const headFields: FieldsOf<Head> = {
   replacesAt: f.uint64(41, { optional: true }),
   continuesAt: f.uint64(42, { optional: true }),
   spendChecks: f.repeated(43, spendCheckCodec),
+  foundCount: f.uint64(45, { optional: true }),
 };
 
 const output = f.message(1, outputCodec);
@@ -196,6 +201,10 @@ const listsCodec = message<Lists>("StoredState", listFields);
 const envelopeCodec = message<Head & Lists>("StoredState", { ...headFields, ...listFields });
 const versionCodec = message<Pick<Head, "version">>("StoredState", { version: f.uint32(1) });
 
+const foundCountCodec = message<Pick<Head, "foundCount">>("StoredState", {
+  foundCount: headFields.foundCount,
+});
+
 const rangesCodec = message<Pick<Head, "subaddresses">>("Ranges", { subaddresses: headFields.subaddresses });
 
 const inclusive = ({ from, to }: IndexRange) => ({ first: from, last: to - 1n });
@@ -215,6 +224,16 @@ export function decodeBlockCount(stored: Uint8Array): bigint {
     return headCodec.decode(stored).blockCount;
   } catch {
     // The wallet discards such a state and rescans.
+    return 0n;
+  }
+}
+
+/** Returns the `foundCount` of an encoded state, or 0 if the state is unusable. */
+export function decodeFoundCount(stored: Uint8Array): bigint {
+  try {
+    return foundCountCodec.decode(stored).foundCount ?? 0n;
+  } catch {
+    // The next save replaces such a state.
     return 0n;
   }
 }
@@ -367,6 +386,11 @@ export function decodeStoredState(account: ViewAccountKey, bytes: Uint8Array): S
       recovery: stored.recovery.map((piece) => ({ encode: () => piece })),
     };
   });
+}
+
+/** Returns whether an error shows that a stored account state is unusable. */
+export function isDamagedState(error: unknown): boolean {
+  return isCodedError(error) && ["StoredState", "StoreDamaged"].includes(error.code);
 }
 
 function addressHashOf(account: ViewAccountKey): Uint8Array {

@@ -5,7 +5,7 @@
  */
 import { equalBytes, readU64le, u64le } from "@mobilecoin-ts/crypto";
 import { abortable } from "@mobilecoin-ts/runtime";
-import type { AccountSource } from "../../account/account-source.ts";
+import { type AccountSource, findFetchedCount } from "../../account/account-source.ts";
 import { SdkError } from "../../error.ts";
 import type { PaymentAccess } from "../../network/ledger-access.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
@@ -59,7 +59,7 @@ export class RevertCheck {
   /** Records the newest synced block. Call it after a `check` and a sync have succeeded. */
   async record(signal: AbortSignal | undefined): Promise<void> {
     const { records, source } = this.#options;
-    const index = source.outputs.blockCount - 1n;
+    const index = findFetchedCount(source) - 1n;
     const isOutdated = (stored: Uint8Array | undefined) =>
       this.#ignoresStored || stored === undefined || readIndex(stored) < index;
     if (!this.#isVerified || index < 0n) return;
