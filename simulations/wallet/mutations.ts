@@ -517,8 +517,8 @@ export const MUTATIONS: readonly WalletMutation[] = [
     edits: [
       {
         file: `${FOG}/client/fog-account.ts`,
-        find: "      this.#scan(block);\n      this.#txOuts.noteBlock(block);",
-        replace: "this.#scan({ ...block, timestamp: block.timestamp + 1n }); this.#txOuts.noteBlock(block);",
+        find: "of this.#scan(block))",
+        replace: "of this.#scan({ ...block, timestamp: block.timestamp + 1n }))",
       },
     ],
   },
@@ -564,6 +564,45 @@ export const MUTATIONS: readonly WalletMutation[] = [
         file: `${SDK}/sync/ledger/ledger-source.ts`,
         find: "return { ledger, known: this.#knownBlockCount };",
         replace: "return { ledger, known: ledger };",
+      },
+    ],
+  },
+  {
+    // A followed output is reported without being stored, so a crash loses it.
+    name: "followed-output-reported-first",
+    violates: "lostOutput",
+    features: ["following"],
+    edits: [
+      {
+        file: `${SDK}/sync/fog/fog-source.ts`,
+        find: "if (!storesFound) this.markStored",
+        replace: "this.markStored",
+      },
+    ],
+  },
+  {
+    // A process ignores the outputs that another one has found, and its save erases them.
+    name: "found-output-overwritten",
+    violates: "lostOutput",
+    features: ["following", "secondProcess"],
+    edits: [
+      {
+        file: `${SDK}/sync/fog/fog-source.ts`,
+        find: "this.#fog.merge(outputs);",
+        replace: "if (this.heights.ledger === 0n) this.#fog.merge(outputs);",
+      },
+    ],
+  },
+  {
+    // A stored payment whose input the wallet lacks is listed as a gain.
+    name: "missing-input-unmarked",
+    violates: "wrongEntry",
+    features: ["following"],
+    edits: [
+      {
+        file: `${SDK}/history/payment-entries.ts`,
+        find: "lacksInputs && !derivesInputs &&",
+        replace: "false &&",
       },
     ],
   },

@@ -1,6 +1,6 @@
 /** Operations of apps that use the default schedule of `events()`, on which Fog wallets follow blocks. */
 import type { TxOut } from "@mobilecoin-ts/transaction";
-import { DEPOSITS } from "../world/fixtures.ts";
+import { DEPOSITS, FOLLOWED_COIN } from "../world/fixtures.ts";
 import { UNTRACKED_INDEX } from "../world/parties.ts";
 import type { Cast } from "./cast.ts";
 import type { Program } from "./program.ts";
@@ -20,6 +20,7 @@ export async function followBlocks(cast: Cast): Promise<void> {
   const deposit = (txOut: TxOut) => () => world.mint([txOut]);
   const actions = [
     ...DEPOSITS.map(deposit),
+    () => endangerDeposit(cast),
     onSomeProgram(recover),
     onSomeProgram(issueSubaddress),
     onSomeProgram((session) => recordEntries(session, false)),
@@ -38,6 +39,24 @@ async function restart(program: Program): Promise<void> {
     program.crash();
   });
   await program.run(async () => {});
+}
+
+/** Deposits an output that Fog view never reports. The programs of one store then sync, save and crash in a random order. */
+async function endangerDeposit({ world, programs }: Cast): Promise<void> {
+  const sharing = programs[0]!.device.programs;
+  world.mint([FOLLOWED_COIN]);
+  const syncAndRestart = async (program: Program) => {
+    await world.sleepUpTo(4);
+    if (world.random.once(2)) await program.run(sync);
+    await restart(program);
+    await program.run(sync);
+  };
+  await Promise.all(sharing.map(syncAndRestart));
+}
+
+async function sync(session: Session): Promise<void> {
+  await session.attempt("sync", () => session.wallet.sync());
+  session.recordSnapshot();
 }
 
 /** Starts tracking a subaddress that a deposit may already have paid. */

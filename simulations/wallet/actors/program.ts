@@ -110,6 +110,7 @@ export class Program {
   async #open(process: MortalProcess): Promise<Session> {
     const world = this.#world;
     const { store, custody, usesFog, verifiesBlocks } = this.device;
+    const earlierReports = world.history.balances.length;
     const fog = usesFog ? world.fog : undefined;
     // The mode is chosen at each start, because one store must open in both.
     const isPaged = world.plan.features.has("paged") && !world.random.once(4);
@@ -125,7 +126,12 @@ export class Program {
     const overFog = fog?.connect(nodes, call, clock);
     const access: LedgerAccess | FogAccess =
       overFog && verifiesBlocks ? connectArchives(world, overFog, call, clock) : (overFog ?? nodes);
-    const follows = fog !== undefined && !verifiesBlocks && world.plan.features.has("following");
+    // A second program is often a job, which only queries.
+    const follows =
+      fog !== undefined &&
+      !verifiesBlocks &&
+      world.plan.features.has("following") &&
+      (this === this.device.programs[0] || world.random.once(2));
     if (follows) Object.assign(access, { heldRequests: connectHeldRequests(world, fog, call) });
     const events = new EventHub();
     const wallet = await openSimulatedWallet(world, {
@@ -142,7 +148,12 @@ export class Program {
     // A store that another process also writes can have that process's outputs after a restart.
     const lineage = this.device.programs.length === 1 ? store : process;
     const parts = { world, wallet, access, clock, custody, lineage };
-    const session = new Session({ ...parts, name: this.name, store: store.name });
+    const session = new Session({
+      ...parts,
+      name: this.name,
+      store: store.name,
+      process: { earlierReports },
+    });
     if (follows) void keepSynced(session, events);
     return session;
   }

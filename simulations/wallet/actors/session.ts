@@ -28,6 +28,7 @@ interface SessionParts {
   readonly store: string;
   /** See `BalanceReport.lineage`. */
   readonly lineage: object;
+  readonly process: BalanceReport["process"];
 }
 
 /** The result of a call, or the code of the error that it threw. */
@@ -170,6 +171,9 @@ export class Session {
     const report = {
       by: this.parts.name,
       lineage: this.parts.lineage,
+      store: this.parts.store,
+      process: this.parts.process,
+      isSynced: isSyncResult(snapshot),
       blockCount: snapshot.blockCount,
       ledgerBlockCount: this.world.ledger.blockCount,
       totals: new Map([...snapshot.balances].map(([tokenId, { total }]) => [tokenId, total])),
@@ -224,6 +228,11 @@ export class Session {
     const otherTerms = history.intentsOf(key, store).length > 1 ? "sameStore" : anywhere;
     history.keyErrors.push({ by, key, code, otherTerms, intent, ...wallet });
   }
+}
+
+/** Returns whether a snapshot is at the block count that its services have reported to the running process. */
+function isSyncResult({ blockCount, freshness: { ledger, view = ledger } }: Snapshot): boolean {
+  return ledger > 0n && blockCount === (view < ledger ? view : ledger);
 }
 
 /**

@@ -191,6 +191,8 @@ function* checkStored(block: ListedBlock, entry: HistoryEntry, landed: LandedTx)
       yield "names an attempt that did not land";
     // If Fog never found the inputs of an adopted transaction, the wallet cannot know that the account paid its fee.
     if (isVisible || entry.fee !== undefined) yield* compare("fee", entry.fee?.value, landed.tx.prefix.fee);
+    const showsGain = TOKENS.some((tokenId) => sumChanges([entry], tokenId) > gainOf(landed, tokenId));
+    if (showsGain && !entry.isIncomplete) yield "lacks an input, but is not marked as incomplete";
   }
   if (!isVisible) return;
   for (const tokenId of TOKENS)

@@ -102,6 +102,11 @@ export interface BalanceReport {
   readonly by: string;
   /** An identity that is shared by reports whose states derive from each other, even across restarts. */
   readonly lineage: object;
+  readonly store: string;
+  /** The process that made the report, with the number of all processes' reports before it started. */
+  readonly process: { readonly earlierReports: number };
+  /** Whether the report is the result of a sync. Until then, a wallet cannot know which of its store's outputs are unspent. */
+  readonly isSynced: boolean;
   readonly blockCount: bigint;
   /** The ledger's real block count at the time of the report. */
   readonly ledgerBlockCount: bigint;

@@ -1,7 +1,7 @@
 import type { Ledger } from "../world/ledger.ts";
 import { checkBalances } from "./check-balances.ts";
 import { checkEntries } from "./check-entries.ts";
-import { checkKeptOutputs, checkTimes } from "./check-following.ts";
+import { checkKeptOutputs, checkReportedOutputs, checkTimes } from "./check-following.ts";
 import { checkFreshness } from "./check-freshness.ts";
 import { checkHints } from "./check-hints.ts";
 import { checkKeyErrors } from "./check-key-errors.ts";
@@ -37,6 +37,7 @@ export function findViolations(history: History, ledger: Ledger): Violation[] {
     ...checkBalances(history, facts),
     ...checkFreshness(history),
     ...checkKeptOutputs(history, facts),
+    ...checkReportedOutputs(history, facts),
     ...checkTimes(history, ledger.blocks),
     ...checkPrivacy(history),
     ...checkHints(history),

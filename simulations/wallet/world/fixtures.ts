@@ -70,6 +70,8 @@ export const DEPOSITS = [
   coin(MAIN, 0n, { isHidden: true }),
   coin(UNTRACKED, 0n),
 ];
+/** A payment without a Fog hint, which arrives shortly before a crash or another process's save. */
+export const FOLLOWED_COIN = coin(MAIN, 0n, { isHidden: true });
 
 /** Returns whether every Fog wallet that tracks an output's subaddress must receive its record. */
 export function isAlwaysDelivered(txOut: TxOut): boolean {
