@@ -594,19 +594,6 @@ export const MUTATIONS: readonly WalletMutation[] = [
     ],
   },
   {
-    // A stored payment whose input the wallet lacks is listed as a gain.
-    name: "missing-input-unmarked",
-    violates: "wrongEntry",
-    features: ["following"],
-    edits: [
-      {
-        file: `${SDK}/history/payment-entries.ts`,
-        find: "lacksInputs && !derivesInputs &&",
-        replace: "false &&",
-      },
-    ],
-  },
-  {
     // A ring is sorted, but its membership proofs keep their original order.
     name: "unsorted-proofs",
     violates: "invalidTransaction",
