@@ -1,4 +1,4 @@
-import { openChat, readOutcome } from "@mobilecoin-ts/client";
+import { describeError, openChat, readOutcome } from "@mobilecoin-ts/client";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type Device, DOMAIN, KINDS, Messenger, MOB, poll, ROOM } from "./messenger.ts";
@@ -29,6 +29,20 @@ test.each(KINDS)("a payment continues if the chat closes just after its confirma
   await alice.chat.close();
   await expect(confirmed).rejects.toThrow("continues while the wallet is open");
   await expectAnnounced(alice);
+});
+
+test("a rejected review or request does not warn that a payment may have gone through", async () => {
+  const alice = await messenger.join("alice");
+  const room = await alice.read();
+  const order = { to: "bob", amount: "2 MOB" };
+  const describeRefusals = (fields: typeof order) =>
+    Promise.all([room.review(fields).catch(describeError), room.request(fields).catch(describeError)]);
+  for (const extra of [{ memo: "Lunch" }, { idempotencyKey: "order-undefined" }])
+    expect(await describeRefusals({ ...order, ...extra })).toEqual(
+      Array(2).fill(expect.stringMatching(/not valid/)),
+    );
+  await alice.chat.close();
+  expect(await describeRefusals(order)).toEqual(Array(2).fill(expect.stringMatching(/was interrupted/)));
 });
 
 test("a payment continues if the chat closes during its merge", async () => {

@@ -30,7 +30,7 @@ test("waits only at the service that failed, and nowhere during funding or after
 
 test("assigns an error to the service that it names", () => {
   const data = { service: "fogView", uri: "", taken: "no" } as const;
-  expect(findProblem(new SdkError("ServiceUnavailable", "down", { data }))).toEqual({
+  expect(findProblem(new SdkError("FogUnavailable", "down", { data }))).toEqual({
     step: "view",
     message: "down",
   });

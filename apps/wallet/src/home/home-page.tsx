@@ -8,6 +8,7 @@ import { Outbox } from "../payments/outbox.tsx";
 import { type AccountView, useAccount } from "../session/index.ts";
 import { useIntents } from "../session/payments/use-intents.ts";
 import { isChainChanged } from "../session/resync.ts";
+import { seemsOffline } from "../session/seems-offline.ts";
 import { isClockSuspect } from "../session/wrong-clock.ts";
 import { ScanOffer, SubaddressOffer } from "../settings/accounts/scan-offer.tsx";
 import { InstallHint } from "../settings/install/install-hint.tsx";
@@ -119,7 +120,7 @@ function HomeBalance({ view, onRefresh }: HomeBalanceProps) {
         title={messages.unreachable}
         action={<Button onClick={onRefresh}>{messages.tryAgain}</Button>}
       >
-        {messages.unreachableAdvice}
+        {messages.unreachableAdvice} {seemsOffline(view.syncStatus) && messages.checkConnection}
       </Notice>
     );
   }

@@ -16,7 +16,8 @@ export const messages = defineMessages("home", {
   tryAgain: "Try again",
   unreachable: "Can’t reach the network",
   unreachableAdvice:
-    "Your balance hasn’t loaded yet, but your funds aren’t affected. Check your connection. The wallet will keep retrying.",
+    "Your balance hasn’t loaded yet, but your funds aren’t affected. The wallet will keep retrying.",
+  checkConnection: "Check your connection.",
   archivedPayments: "Payments before the resync",
   loading: "Loading your balance. The first time takes a few seconds.",
   available: (amount: string) => `${amount} available to send`,

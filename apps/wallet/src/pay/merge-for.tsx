@@ -23,12 +23,18 @@ export function MergeFor({ amount, cost, back, onBack, onMerged }: MergeForProps
   const { disclosures, network } = useSession();
   // Progress is counted against the quote, so a new quote starts a new merge.
   const merging = useMemo(() => new Merging(wallet, isLedgerDevice ? ledgerDevice : undefined), [cost]);
-  const { tokenId } = cost;
+  const { tokenId, outputs } = cost;
   const { limits, areHidden } = useFunds("payment", tokenId);
   useEffect(() => () => merging.stop(), [merging]);
   const merge = async (maxFee: bigint) => {
     for (const who of ["ledger", ...serversOf(network)]) disclosures.note("merge", who);
-    await merging.run({ amount, tokenId, maxFee, maxSteps: cost.merges, ...cost.goal });
+    await merging.run({
+      amount,
+      tokenId,
+      maxFee,
+      maxSteps: cost.merges,
+      ...(outputs !== undefined && { outputs }),
+    });
     if (merging.state.value.is === "merged") onMerged();
   };
   return (
@@ -37,7 +43,7 @@ export function MergeFor({ amount, cost, back, onBack, onMerged }: MergeForProps
       cost={cost}
       back={back}
       onBack={onBack}
-      maxWithoutMerging={areHidden || cost.goal ? undefined : limits.atOnce}
+      maxWithoutMerging={areHidden || outputs !== undefined ? undefined : limits.atOnce}
       state={merging.state.value}
       onMerge={merge}
       onContinue={onMerged}

@@ -179,7 +179,7 @@ test("a payment that is confirmed offline stores nothing, and keeps its draft", 
   const shown = await review();
   vi.spyOn(ledger, "networkState").mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
   await confirm(shown);
-  expect(shown.state.value).toEqual({ is: "failed", reason: "unreachable" });
+  expect(shown.state.value).toEqual({ is: "failed", reason: "outage" });
   expect([(await wallet.payments()).payments, flow.draft.value?.note]).toEqual([[], "Tea"]);
   expect(session.notes.all.value.size).toBe(0);
 });

@@ -20,6 +20,7 @@ import {
   retireLink,
 } from "../codes/request-link.ts";
 import { addReturnUrl, readReturnUrl } from "../codes/return-url.ts";
+import { isShortfall } from "../errors/transfers/failure.ts";
 import { BURN, type Payee } from "../recipients/payee.ts";
 import { canReachFog } from "../recipients/reachable-fog.ts";
 import { useAccount, useSession } from "../session/index.ts";
@@ -184,7 +185,7 @@ function OrderReview({ flow, order }: { readonly flow: PayFlow; readonly order: 
   // The balance may be stale after unlocking, so the quote decides whether a request can skip the amount page.
   const isShort = blockIndex !== undefined && order.amount > (balances.get(order.tokenId)?.spendable ?? 0n);
   const isOpening = order.isDirect === true && !review.wasConfirmed;
-  const lacksFunds = state.is === "failed" && (isShort || state.reason === "notEnough");
+  const lacksFunds = state.is === "failed" && (isShort || isShortfall(state.reason));
   const needsAmountPage = isOpening && (lacksFunds || state.is === "inPieces");
   useEffect(() => {
     if (needsAmountPage) onBack();

@@ -1,4 +1,5 @@
 import { amount as amountText, Button, Money, Notice, Page } from "@mobilecoin-ts/ui";
+import { isShortfall } from "../errors/transfers/failure.ts";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
@@ -76,7 +77,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
       <PrivacySection action={isBurn ? "burn" : "pay"} fogHost={order.payee.fogHost} />
       <div class="sticky-action stack stack-close">
         {isLedgerDevice && <DevicePrompt />}
-        {state.is === "failed" && state.reason === "notEnough" ? (
+        {state.is === "failed" && isShortfall(state.reason) ? (
           <Button onClick={onBack}>{messages.changeAmount}</Button>
         ) : (
           <ConfirmButton

@@ -45,9 +45,15 @@ async function mergeAndConfirm({ wallet }: OpenAccount, spend: Spend, amount: bi
   await review.quote();
   const quoted = review.state.value;
   if (quoted.is !== "inPieces") throw new Error(`expected a merge, got ${quoted.is}`);
-  const { tokenId, fee, merges, goal } = quoted.cost;
+  const { tokenId, fee, merges, outputs } = quoted.cost;
   const merging = new Merging(wallet);
-  await merging.run({ amount, tokenId, maxFee: fee, maxSteps: merges, ...goal });
+  await merging.run({
+    amount,
+    tokenId,
+    maxFee: fee,
+    maxSteps: merges,
+    ...(outputs !== undefined && { outputs }),
+  });
   expect(merging.state.value).toEqual({ is: "merged" });
 
   await review.quote();

@@ -116,9 +116,7 @@ export async function quoteMerges(
   const { inputs, totals } = await wallet[INTERNALS].listInputTotals(tokenId, conditions, RULES[kind].inputs);
   const merges = totals.findIndex((total) => total >= value);
   if (merges <= 0) return undefined;
-  const { fee } = conditions;
-  // `wallet.merge` adds a payment's fee to its goal, but these spends pay none in this token.
-  return { fee, tokenId, merges, goal: { amount: value - fee, outputs: inputs } };
+  return { fee: conditions.fee, tokenId, merges, outputs: inputs };
 }
 
 /** Returns the largest part of an offer that `available` can pay for. The price of a part is rounded up. */

@@ -12,8 +12,8 @@ import { isUnusualFee } from "./fees.ts";
 
 /** The fee for each transaction, its token, and the number of merges that must come first. */
 export interface Cost extends Pick<Quote, "fee" | "tokenId" | "merges"> {
-  /** The goal for `wallet.merge`, if it differs from a payment's. */
-  readonly goal?: { readonly amount: bigint; readonly outputs: number };
+  /** The number of outputs that a swap or an offer can spend. See `MergeGoal.outputs`. */
+  readonly outputs?: number;
 }
 
 /** An action that moves or commits funds. */

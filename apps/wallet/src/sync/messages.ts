@@ -24,7 +24,7 @@ export const messages = defineMessages("sync", {
     estimating: "Estimating download size…",
     estimate: (size: string) => `Download: about ${size}`,
     covered: "This month is already included. Choose an earlier one.",
-    failed: "Couldn’t estimate the download. Check your connection.",
+    failed: "Couldn’t estimate the download. Try again later.",
     retry: "Try again",
     earlier: "Scan earlier months",
     earlierDetail: "Find payments from before the scan’s start date",

@@ -128,7 +128,7 @@ test("no blocks form while consensus is stalled, and pending payments confirm af
 test("nodes can stop, restart and change their fee", async () => {
   await using wallet = await fundedWallet();
   await devnet.fail("nodes-stopped");
-  await expect(wallet.pay(payment())).rejects.toMatchObject({ code: "ServiceUnavailable" });
+  await expect(wallet.pay(payment())).rejects.toMatchObject({ code: "NodeUnavailable" });
   await devnet.heal();
   await devnet.changeRules({ minimumFee: 512_000_000n });
   expect((await wallet.pay(payment())).fee).toBe(512_000_000n);

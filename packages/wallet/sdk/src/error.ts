@@ -22,6 +22,16 @@ export type ClockFailure = {
   readonly clock?: "behind" | "ahead";
 };
 
+/** The part of an error's `data` that identifies a server that does not respond. */
+type Outage = {
+  /** The kind of service that does not respond, such as `fogView`. */
+  readonly service?: string;
+  /** The URI of the last server that the wallet tried, without credentials. */
+  readonly uri?: string;
+  /** @internal Set if both Fog and the nodes are silent. */
+  readonly suspect?: "connection";
+};
+
 // The error reference is generated from the comments below. The `@remedy` tag describes how to handle the error, and the
 // `@retryable` tag describes when `retryable` is true.
 /** Maps each SDK error code to the type of its `data`. */
@@ -63,8 +73,9 @@ export interface SdkErrorData {
    * The account does not have enough spendable funds. `available` is the total value of the outputs available to the
    * payment, and `required` is the amount plus the fee. All amounts are in smallest units of `tokenId`. `blocksBehind` is
    * set if the wallet was behind the network, so that more funds may appear. `reserved` is the value that pending payments
-   * hold, and is set if it would cover the shortfall.
-   * @remedy Pay less, or receive funds first. `maxSpendable` returns the largest possible amount.
+   * and open offers hold, and is set if it would cover the shortfall. `offered` is set if the call needs an offer's funds.
+   * @remedy If `offered` is set, cancel the offer that the message names, or wait until it expires. Otherwise, pay less, or
+   * receive funds first. `maxSpendable` returns the largest possible amount.
    * @retryable no
    */
   readonly InsufficientFunds: {
@@ -78,8 +89,10 @@ export interface SdkErrorData {
     readonly required: bigint;
     /** The total value of the outputs that the payment could use, in smallest units. */
     readonly available: bigint;
-    /** The value that pending payments hold, in smallest units. It is set if it would cover the shortfall. */
+    /** The value that pending payments and open offers hold, in smallest units. It is set if it would cover the shortfall. */
     readonly reserved?: bigint;
+    /** The part of `reserved` that open offers hold. It is set if the call needs those funds. */
+    readonly offered?: bigint;
     /** @internal The hook action that lacks the funds. */
     readonly action?: "cancellation" | "review";
     /** The number of blocks by which the wallet was behind the network. If it is set, more funds may appear. */
@@ -89,10 +102,19 @@ export interface SdkErrorData {
    * The account has enough funds, but they are spread over more outputs than one transaction can spend. The account
    * must first merge its outputs by sending payments to itself. `merges` is the number of such payments, `mergeFee` is
    * the fee for each, and `mergeAmount` is the amount of the first payment.
-   * @remedy Call `merge`, then retry the payment.
+   * @remedy Pass `data.goal` to `merge`, then retry the call.
    * @retryable no
    */
-  readonly WouldNeedDefragmentation: {
+  readonly WouldNeedDefragmentation: ErrorData & {
+    /** The argument for `merge` that prepares the payment, swap or offer that has failed. */
+    readonly goal: {
+      /** The amount to prepare for, in smallest units. */
+      readonly amount: bigint;
+      /** The token to merge. */
+      readonly tokenId: bigint;
+      /** The number of outputs that a swap or an offer can spend. It is absent for a payment. */
+      readonly outputs?: number;
+    };
     /** The number of merge transactions that the payment needs first. */
     readonly merges: number;
     /** The amount of the first merge, in smallest units. */
@@ -197,7 +219,7 @@ export interface SdkErrorData {
    * @remedy Retry later.
    * @retryable unless the node denied access or may have processed the request
    */
-  readonly NodeUnavailable: {
+  readonly NodeUnavailable: Outage & {
     /** The status of the failed request, such as `unavailable`. */
     readonly code: string;
     /** `no` if the node definitely did not process the request. */
@@ -214,7 +236,7 @@ export interface SdkErrorData {
    * @remedy Retry later, and repeat a payment only with the same idempotency key. Until then, the wallet reports its last synced state.
    * @retryable unless Fog denied access
    */
-  readonly FogUnavailable: ErrorData;
+  readonly FogUnavailable: ErrorData & Outage;
   /**
    * The wallet could not get the key that it needs to encrypt a Fog hint. The recipient's or the sender's Fog service
    * has not published a valid, unexpired key. `reason` is `invalidAddress` if the recipient's address has an invalid
@@ -232,11 +254,11 @@ export interface SdkErrorData {
       readonly certificateExpiredAt?: string;
     };
   /**
-   * A service is unavailable. Its servers do not respond, belong to another network, or block this client's address or
-   * country.
-   * @remedy Check the internet connection and retry later. If access is blocked, use other servers or another network
-   * connection.
-   * @retryable unless the servers denied access
+   * The wallet cannot use a service, although it is not down: its TLS certificate is not valid, it blocks this client,
+   * it belongs to another network, or its ledger is empty. A closed connection, and a network description that lacks the
+   * service, also throw this error. An outage throws `FogUnavailable` or `NodeUnavailable` instead.
+   * @remedy Follow the advice in the message. If access is blocked, use other servers or another network connection.
+   * @retryable if a certificate was rejected or the ledger is empty
    */
   readonly ServiceUnavailable: ServiceFailure & ClockFailure;
   /**
@@ -456,7 +478,7 @@ export interface SdkErrorData {
   };
   /**
    * The swap offer was already accepted, was cancelled, or has expired.
-   * @remedy Request a new offer.
+   * @remedy Request a new offer. If `swaps.cancel` reports the state `expired`, the funds are already free.
    * @retryable no
    */
   readonly OfferUnavailable: {

@@ -323,7 +323,7 @@ function adviceFor({ code, data, retryable }: SdkError, options: SendOptions, ke
     case "NodeUnavailable":
       return options.network === undefined
         ? `nothing was paid; check the nodes with "mobilecoin devnet status", and retry with ${idempotencyKeyFlag(key)}`
-        : `nothing was paid; check your connection, and retry with ${idempotencyKeyFlag(key)}`;
+        : `nothing was paid; retry with ${idempotencyKeyFlag(key)}`;
     default:
       return retryable ? `nothing was paid; retry with ${idempotencyKeyFlag(key)}` : "nothing was paid";
   }

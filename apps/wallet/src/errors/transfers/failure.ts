@@ -41,3 +41,8 @@ export function failureReasonOf(error: unknown): FailureReason {
   if (error.code === "DeviceNotConnected" && error.cause instanceof TypeError) return "deviceNotLoaded";
   return findFailureReason(error) ?? "unexpected";
 }
+
+/** Returns whether a smaller amount may succeed. */
+export function isShortfall(reason: FailureReason): boolean {
+  return reason === "notEnough" || reason === "heldByOffer";
+}

@@ -3,6 +3,8 @@ import { defineMessages } from "@mobilecoin-ts/ui/i18n";
 export const messages = defineMessages("errors/transfers", {
   failures: {
     unreachable: "The wallet can’t reach the network. Check your connection.",
+    outage: "The wallet can’t reach the network right now. Try again later.",
+    heldByOffer: "An open swap offer has reserved these funds. Cancel it, or wait until it expires.",
     notEnough: "Your balance doesn’t cover the amount and the network fee.",
     signerSyncNeeded: "Your confirmed balance is too low. Sync with your signing device first.",
     feeOutdated:

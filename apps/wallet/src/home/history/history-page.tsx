@@ -6,6 +6,7 @@ import { SidePanel } from "../../navigation/side-panel.tsx";
 import { isWideScreen } from "../../navigation/wide-screen.ts";
 import { type AccountView, useAccount, useWholeHistory } from "../../session/index.ts";
 import { isChainChanged } from "../../session/resync.ts";
+import { seemsOffline } from "../../session/seems-offline.ts";
 import { isClockSuspect } from "../../session/wrong-clock.ts";
 import { ClockNotice } from "../../sync/clock-notice.tsx";
 import { ResyncNotice } from "../../sync/resync-notice.tsx";
@@ -156,6 +157,7 @@ function SyncNotice({ view: { syncStatus, blockIndex } }: { readonly view: Accou
       action={<Button onClick={() => void refresh()}>{homeMessages.tryAgain}</Button>}
     >
       {blockIndex === undefined ? messages.unreachable : messages.asOfBlock(number(blockIndex))}
+      {blockIndex === undefined && seemsOffline(syncStatus) && ` ${homeMessages.checkConnection}`}
     </Notice>
   );
 }

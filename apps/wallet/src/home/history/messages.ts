@@ -17,7 +17,7 @@ export const messages = defineMessages("home/history", {
   clearFilters: "Clear filters",
   empty: "No activity yet. Payments that you send and receive will appear here.",
   receive: "Receive",
-  unreachable: "Your activity hasn’t loaded yet, but your funds aren’t affected. Check your connection.",
+  unreachable: "Your activity hasn’t loaded yet, but your funds aren’t affected.",
   asOfBlock: (block: string) => `Showing activity up to block ${block}.`,
 
   details: "Transaction details",
@@ -95,7 +95,7 @@ export const messages = defineMessages("home/history", {
       tombstone: "It expires later than a real payment can.",
     },
   },
-  verifyFailed: "Couldn’t verify the receipt. Check your connection and try again.",
+  verifyFailed: "Couldn’t verify the receipt. Try again later.",
 
   export: "Export activity",
   exportAll: (count: number) =>

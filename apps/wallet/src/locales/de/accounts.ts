@@ -79,7 +79,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
         "Das Guthaben bleibt in diesem Konto. Eine andere Wallet mit derselben Wiederherstellungsphrase zeigt es aber möglicherweise nicht mehr an.",
       waiting: "Warten auf eine ausstehende Zahlung",
       checking: "Guthaben zum Umbuchen wird geprüft …",
-      failed: "Das Guthaben zum Umbuchen konnte nicht geprüft werden. Prüfe deine Verbindung.",
+      failed: "Das Guthaben zum Umbuchen konnte nicht geprüft werden. Versuche es später erneut.",
       done: "Wenn du dieses Konto wiederherstellst, erscheint sein verfügbares Guthaben ohne Suche.",
       dust: "Das restliche gefundene Guthaben ist zu klein, um die Gebühr für die Umbuchung zu decken.",
     },
@@ -122,7 +122,8 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       pause: "Pausieren",
       resume: "Fortsetzen",
       failed: "Guthabensuche unterbrochen",
-      failedText: "Prüfe deine Verbindung und setze die Suche fort. Sie geht an derselben Stelle weiter.",
+      failedText:
+        "Setze die Suche fort, sobald das Netzwerk erreichbar ist. Sie geht an derselben Stelle weiter.",
       complete: "Guthabensuche abgeschlossen",
       completeText: (blocks) =>
         `${blocks} ${blocks === "1" ? "Block" : "Blöcke"} durchsucht. Gefundene Beträge sind jetzt in deinem Guthaben enthalten. Wiederhole die Suche, wenn weitere Zahlungen an eine alte Adresse gehen.`,

@@ -145,7 +145,8 @@ export const home: Pick<
     tryAgain: "Erneut versuchen",
     unreachable: "Netzwerk nicht erreichbar",
     unreachableAdvice:
-      "Dein Kontostand wurde noch nicht geladen, dein Guthaben ist davon aber nicht betroffen. Prüfe deine Verbindung. Die Wallet versucht es automatisch weiter.",
+      "Dein Kontostand wurde noch nicht geladen, dein Guthaben ist davon aber nicht betroffen. Die Wallet versucht es automatisch weiter.",
+    checkConnection: "Prüfe deine Verbindung.",
     archivedPayments: "Zahlungen vor der Neusynchronisierung",
     loading: "Dein Guthaben wird geladen. Beim ersten Mal dauert das ein paar Sekunden.",
     available: (amount) => `${amount} zum Senden verfügbar`,
@@ -226,8 +227,7 @@ export const home: Pick<
     clearFilters: "Filter zurücksetzen",
     empty: "Noch keine Aktivitäten. Hier erscheinen Zahlungen, die du sendest und erhältst.",
     receive: "Empfangen",
-    unreachable:
-      "Deine Aktivitäten wurden noch nicht geladen, dein Guthaben ist davon aber nicht betroffen. Prüfe deine Verbindung.",
+    unreachable: "Deine Aktivitäten wurden noch nicht geladen, dein Guthaben ist davon aber nicht betroffen.",
     asOfBlock: (block) => `Du siehst die Aktivitäten bis Block ${block}.`,
 
     details: "Transaktionsdetails",
@@ -314,7 +314,7 @@ export const home: Pick<
         tombstone: "Er läuft später ab, als es bei einer echten Zahlung möglich ist.",
       },
     },
-    verifyFailed: "Der Beleg konnte nicht geprüft werden. Prüfe deine Verbindung und versuche es erneut.",
+    verifyFailed: "Der Beleg konnte nicht geprüft werden. Versuche es später erneut.",
 
     export: "Aktivitäten exportieren",
     exportAll: (count) =>
@@ -584,7 +584,7 @@ export const home: Pick<
       estimating: "Downloadgröße wird geschätzt …",
       estimate: (size) => `Download: etwa ${size}`,
       covered: "Dieser Monat ist bereits enthalten. Wähle einen früheren.",
-      failed: "Der Download konnte nicht geschätzt werden. Prüfe deine Verbindung.",
+      failed: "Der Download konnte nicht geschätzt werden. Versuche es später erneut.",
       retry: "Erneut versuchen",
       earlier: "Frühere Monate durchsuchen",
       earlierDetail: "Zahlungen vor dem Startdatum der Suche finden",

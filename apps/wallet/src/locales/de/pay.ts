@@ -16,6 +16,9 @@ export const pay: Pick<
   "errors/transfers": {
     failures: {
       unreachable: "Die Wallet kann das Netzwerk nicht erreichen. Prüfe deine Verbindung.",
+      outage: "Die Wallet kann das Netzwerk gerade nicht erreichen. Versuche es später erneut.",
+      heldByOffer:
+        "Ein offenes Tauschangebot hat dieses Guthaben reserviert. Storniere es oder warte, bis es abläuft.",
       notEnough: "Dein Guthaben reicht nicht für den Betrag und die Netzwerkgebühr.",
       signerSyncNeeded:
         "Dein bestätigtes Guthaben reicht nicht aus. Synchronisiere zuerst mit deinem Signiergerät.",

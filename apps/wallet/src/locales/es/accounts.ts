@@ -77,7 +77,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
         "Los fondos siguen en esta cuenta, pero puede que otra billetera con la misma frase de recuperación deje de mostrarlos.",
       waiting: "Esperando a que termine un pago pendiente",
       checking: "Comprobando si hay fondos que mover…",
-      failed: "No se pudo comprobar si hay fondos que mover. Revisa tu conexión.",
+      failed: "No se pudo comprobar si hay fondos que mover. Inténtalo de nuevo más tarde.",
       done: "Si restauras esta cuenta, su saldo disponible aparecerá sin búsqueda.",
       dust: "Los fondos recuperados restantes no cubren la comisión por moverlos.",
     },
@@ -120,7 +120,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       pause: "Pausar",
       resume: "Reanudar",
       failed: "Búsqueda de fondos interrumpida",
-      failedText: "Revisa tu conexión y reanuda la búsqueda. Continuará donde se detuvo.",
+      failedText: "Reanuda la búsqueda cuando la red esté disponible. Continuará donde se detuvo.",
       complete: "Búsqueda de fondos completada",
       completeText: (blocks) =>
         `Bloques revisados: ${blocks}. Si se encontraron fondos, ya están en tu saldo. Repite la búsqueda si recibes más en una dirección anterior.`,

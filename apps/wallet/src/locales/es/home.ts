@@ -139,7 +139,8 @@ export const home: Pick<
     tryAgain: "Reintentar",
     unreachable: "No hay conexión con la red",
     unreachableAdvice:
-      "Tu saldo aún no se ha cargado, pero esto no afecta a tus fondos. Revisa tu conexión. La billetera seguirá intentándolo.",
+      "Tu saldo aún no se ha cargado, pero esto no afecta a tus fondos. La billetera seguirá intentándolo.",
+    checkConnection: "Revisa tu conexión.",
     archivedPayments: "Pagos anteriores a la resincronización",
     loading: "Cargando tu saldo. La primera vez tarda unos segundos.",
     available: (amount) => `Disponible para enviar: ${amount}`,
@@ -221,7 +222,7 @@ export const home: Pick<
     clearFilters: "Quitar filtros",
     empty: "Aún no hay actividad. Aquí aparecerán los pagos que envíes y recibas.",
     receive: "Recibir",
-    unreachable: "Tu actividad aún no se ha cargado, pero esto no afecta a tus fondos. Revisa tu conexión.",
+    unreachable: "Tu actividad aún no se ha cargado, pero esto no afecta a tus fondos.",
     asOfBlock: (block) => `Se muestra la actividad hasta el bloque ${block}.`,
 
     details: "Detalles de la transacción",
@@ -302,7 +303,7 @@ export const home: Pick<
         tombstone: "Su plazo de vencimiento supera el máximo de un pago real.",
       },
     },
-    verifyFailed: "No se pudo verificar el comprobante. Revisa tu conexión e inténtalo de nuevo.",
+    verifyFailed: "No se pudo verificar el comprobante. Inténtalo de nuevo más tarde.",
 
     export: "Exportar actividad",
     exportAll: (count) =>
@@ -569,7 +570,7 @@ export const home: Pick<
       estimating: "Calculando el tamaño de la descarga…",
       estimate: (size) => `Descarga: aprox. ${size}`,
       covered: "Este mes ya está incluido. Elige uno anterior.",
-      failed: "No se pudo calcular la descarga. Revisa tu conexión.",
+      failed: "No se pudo calcular la descarga. Inténtalo de nuevo más tarde.",
       retry: "Reintentar",
       earlier: "Revisar meses anteriores",
       earlierDetail: "Encuentra pagos anteriores a la fecha de inicio",

@@ -17,6 +17,9 @@ export const pay: Pick<
   "errors/transfers": {
     failures: {
       unreachable: "La billetera no puede conectarse a la red. Revisa tu conexión.",
+      outage: "La billetera no puede conectarse a la red en este momento. Inténtalo de nuevo más tarde.",
+      heldByOffer:
+        "Una oferta de intercambio abierta tiene reservados estos fondos. Cancélala o espera a que venza.",
       notEnough: "Tu saldo no cubre el importe y la comisión de red.",
       signerSyncNeeded:
         "Tu saldo confirmado es insuficiente. Primero sincroniza con tu dispositivo de firma.",

@@ -78,7 +78,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
         "Les fonds restent sur ce compte, mais un autre portefeuille utilisant la même phrase de récupération pourrait ne plus les afficher.",
       waiting: "En attente de la fin d’un paiement en cours",
       checking: "Vérification des fonds à transférer…",
-      failed: "Impossible de vérifier les fonds à transférer. Vérifiez votre connexion.",
+      failed: "Impossible de vérifier les fonds à transférer. Réessayez plus tard.",
       done: "Si vous restaurez ce compte, son solde disponible apparaîtra sans recherche.",
       dust: "Les fonds retrouvés restants ne couvrent pas les frais de transfert.",
     },
@@ -122,7 +122,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       resume: "Reprendre",
       failed: "Recherche de fonds interrompue",
       failedText:
-        "Vérifiez votre connexion, puis reprenez la recherche. Elle continuera là où elle s’est arrêtée.",
+        "Reprenez la recherche lorsque le réseau sera accessible. Elle continuera là où elle s’est arrêtée.",
       complete: "Recherche de fonds terminée",
       completeText: (blocks) =>
         `Blocs analysés : ${blocks}. Les éventuels fonds trouvés figurent désormais dans votre solde. Relancez la recherche si vous en recevez d’autres à une ancienne adresse.`,

@@ -150,7 +150,8 @@ export const home: Pick<
     tryAgain: "Réessayer",
     unreachable: "Réseau inaccessible",
     unreachableAdvice:
-      "Votre solde n’a pas encore été chargé, mais vos fonds ne sont pas affectés. Vérifiez votre connexion. Le portefeuille réessaiera automatiquement.",
+      "Votre solde n’a pas encore été chargé, mais vos fonds ne sont pas affectés. Le portefeuille réessaiera automatiquement.",
+    checkConnection: "Vérifiez votre connexion.",
     archivedPayments: "Paiements antérieurs à la resynchronisation",
     loading: "Chargement de votre solde. Cela prend quelques secondes la première fois.",
     available: (amount) => `Disponible pour l’envoi : ${amount}`,
@@ -235,8 +236,7 @@ export const home: Pick<
     clearFilters: "Effacer les filtres",
     empty: "Aucune transaction pour le moment. Vos paiements envoyés et reçus apparaîtront ici.",
     receive: "Recevoir",
-    unreachable:
-      "Votre historique n’a pas encore été chargé, mais vos fonds ne sont pas affectés. Vérifiez votre connexion.",
+    unreachable: "Votre historique n’a pas encore été chargé, mais vos fonds ne sont pas affectés.",
     asOfBlock: (block) => `Historique jusqu’au bloc ${block}.`,
 
     details: "Détails de la transaction",
@@ -321,7 +321,7 @@ export const home: Pick<
         tombstone: "Son expiration est trop lointaine pour un paiement authentique.",
       },
     },
-    verifyFailed: "Impossible de vérifier le justificatif. Vérifiez votre connexion et réessayez.",
+    verifyFailed: "Impossible de vérifier le justificatif. Réessayez plus tard.",
 
     export: "Exporter l’historique",
     exportAll: (count) =>
@@ -596,7 +596,7 @@ export const home: Pick<
       estimating: "Estimation du téléchargement…",
       estimate: (size) => `Téléchargement : environ ${size}`,
       covered: "Ce mois est déjà inclus. Choisissez un mois antérieur.",
-      failed: "Impossible d’estimer le téléchargement. Vérifiez votre connexion.",
+      failed: "Impossible d’estimer le téléchargement. Réessayez plus tard.",
       retry: "Réessayer",
       earlier: "Analyser les mois antérieurs",
       earlierDetail: "Retrouver les paiements antérieurs à la date de début",

@@ -16,6 +16,8 @@ export const pay: Pick<
   "errors/transfers": {
     failures: {
       unreachable: "Le portefeuille ne parvient pas à joindre le réseau. Vérifiez votre connexion.",
+      outage: "Le portefeuille ne parvient pas à joindre le réseau pour le moment. Réessayez plus tard.",
+      heldByOffer: "Une offre d’échange en cours a réservé ces fonds. Annulez-la ou attendez son expiration.",
       notEnough: "Votre solde ne couvre pas le montant et les frais de réseau.",
       signerSyncNeeded:
         "Votre solde confirmé est insuffisant. Synchronisez d’abord le compte avec votre appareil de signature.",

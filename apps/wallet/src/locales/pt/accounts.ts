@@ -71,7 +71,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
         "Os valores continuam nesta conta, mas outra carteira com a mesma frase de recuperação pode deixar de mostrá-los.",
       waiting: "Aguardando a conclusão de um pagamento pendente",
       checking: "Verificando se há saldo para mover…",
-      failed: "Não foi possível verificar se há saldo para mover. Confira sua conexão.",
+      failed: "Não foi possível verificar se há saldo para mover. Tente de novo mais tarde.",
       done: "Se você restaurar esta conta, o saldo disponível aparecerá sem busca.",
       dust: "O saldo recuperado restante não cobre a taxa para movê-lo.",
     },
@@ -114,7 +114,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
       pause: "Pausar",
       resume: "Retomar",
       failed: "Busca de saldo interrompida",
-      failedText: "Confira sua conexão e retome a busca. Ela continua de onde parou.",
+      failedText: "Retome a busca quando a rede estiver acessível. Ela continua de onde parou.",
       complete: "Busca de saldo concluída",
       completeText: (blocks) =>
         `Blocos analisados: ${blocks}. Se algum valor foi encontrado, ele já está no seu saldo. Repita a busca se receber mais pagamentos em um endereço antigo.`,

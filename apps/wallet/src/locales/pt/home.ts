@@ -136,7 +136,8 @@ export const home: Pick<
     tryAgain: "Tentar de novo",
     unreachable: "Sem conexão com a rede",
     unreachableAdvice:
-      "Seu saldo ainda não carregou, mas isso não afeta seu dinheiro. Confira sua conexão. A carteira vai continuar tentando.",
+      "Seu saldo ainda não carregou, mas isso não afeta seu dinheiro. A carteira vai continuar tentando.",
+    checkConnection: "Confira sua conexão.",
     archivedPayments: "Pagamentos anteriores à ressincronização",
     loading: "Carregando seu saldo. Na primeira vez, leva alguns segundos.",
     available: (amount) => `Disponível para envio: ${amount}`,
@@ -215,7 +216,7 @@ export const home: Pick<
     clearFilters: "Limpar filtros",
     empty: "Nenhuma movimentação ainda. Os pagamentos que você enviar e receber vão aparecer aqui.",
     receive: "Receber",
-    unreachable: "Seu extrato ainda não carregou, mas isso não afeta seu dinheiro. Confira sua conexão.",
+    unreachable: "Seu extrato ainda não carregou, mas isso não afeta seu dinheiro.",
     asOfBlock: (block) => `Exibindo movimentações até o bloco ${block}.`,
     details: "Detalhes da transação",
     notFound: "Esta transação não foi encontrada. Ela pode ser de outra conta.",
@@ -296,7 +297,7 @@ export const home: Pick<
         tombstone: "O prazo de validade dele é maior do que o possível em um pagamento real.",
       },
     },
-    verifyFailed: "Não foi possível verificar o comprovante. Confira sua conexão e tente de novo.",
+    verifyFailed: "Não foi possível verificar o comprovante. Tente de novo mais tarde.",
     export: "Exportar extrato",
     exportAll: (count) =>
       count === 1
@@ -562,7 +563,7 @@ export const home: Pick<
       estimating: "Estimando o tamanho do download…",
       estimate: (size) => `Download: cerca de ${size}`,
       covered: "Este mês já está incluído. Escolha um anterior.",
-      failed: "Não foi possível estimar o download. Confira sua conexão.",
+      failed: "Não foi possível estimar o download. Tente de novo mais tarde.",
       retry: "Tentar novamente",
       earlier: "Analisar meses anteriores",
       earlierDetail: "Encontre pagamentos anteriores à data de início",

@@ -16,6 +16,9 @@ export const pay: Pick<
   "errors/transfers": {
     failures: {
       unreachable: "A carteira não consegue acessar a rede. Confira sua conexão.",
+      outage: "A carteira não consegue acessar a rede no momento. Tente de novo mais tarde.",
+      heldByOffer:
+        "Uma oferta de troca em aberto reservou esse saldo. Cancele-a ou espere até que ela expire.",
       notEnough: "Seu saldo não cobre o valor mais a taxa de rede.",
       signerSyncNeeded:
         "Seu saldo confirmado é insuficiente. Primeiro, sincronize com o dispositivo de assinatura.",

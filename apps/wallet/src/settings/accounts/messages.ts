@@ -77,7 +77,7 @@ export const messages = defineMessages("settings/accounts", {
       "The funds stay in this account, but another wallet with the same recovery phrase may no longer show them.",
     waiting: "Waiting for a pending payment to finish",
     checking: "Checking for funds to move…",
-    failed: "Couldn’t check for funds to move. Check your connection.",
+    failed: "Couldn’t check for funds to move. Try again later.",
     done: "If you restore this account, its available balance will appear without a scan.",
     dust: "The remaining recovered funds are too small to cover the fee for moving them.",
   },
@@ -118,7 +118,7 @@ export const messages = defineMessages("settings/accounts", {
     pause: "Pause",
     resume: "Resume",
     failed: "Recovery scan interrupted",
-    failedText: "Check your connection, then resume. The scan continues where it stopped.",
+    failedText: "Resume once the network is reachable. The scan continues where it stopped.",
     complete: "Recovery scan complete",
     completeText: (blocks: string) =>
       `Scanned ${blocks} blocks. Any funds found are now in your balance. Scan again if you receive more at an old address.`,

@@ -2,6 +2,7 @@ import type { Payee, PayOptions } from "@mobilecoin-ts/sdk";
 import {
   checkAction,
   checkCall,
+  checkNonPaying,
   INTERNALS,
   isBlockedByAttestation,
   SdkError,
@@ -91,21 +92,21 @@ export class PaymentReview extends ExternalStore<ReviewState> {
   readonly review = (...[to, ...rest]: Partial<Parameters<Pay>>): void => {
     this.dismiss();
     this.#isForSaved = to === undefined;
-    const call = this.#checkCall([to === undefined ? [] : to, ...rest]);
+    const call = this.#reportError(() =>
+      checkNonPaying(() => this.#checkCall([to === undefined ? [] : to, ...rest])),
+    );
     if (call === undefined) return;
     this.update({ isReviewing: true });
     if (to === undefined) void this.#reviewSaved(call.options);
     else this.#quote(this.#sender.pay, call.payees, call.options);
   };
 
-  /** Returns a copy of a call's arguments. If they are invalid, it reports the error and returns undefined. */
-  #checkCall(args: Parameters<Pay>): { readonly payees: Payee[]; readonly options: PayOptions } | undefined {
-    return this.#reportError(() => {
-      const [to, options = {}] = checkCall("pay", args, { hookOptions: this.hookOptions });
-      this.#requireUsableKey(options);
-      // The copies keep later edits of a form's objects from changing what `confirm` pays.
-      return { payees: [to].flat(), options };
-    });
+  /** Returns a copy of a call's arguments. It throws if they are invalid. */
+  #checkCall(args: Parameters<Pay>): { readonly payees: Payee[]; readonly options: PayOptions } {
+    const [to, options = {}] = checkCall("pay", args, { hookOptions: this.hookOptions });
+    this.#requireUsableKey(options);
+    // The copies keep later edits of a form's objects from changing what `confirm` pays.
+    return { payees: [to].flat(), options };
   }
 
   #requireUsableKey({ idempotencyKey }: PayOptions): void {
@@ -233,7 +234,7 @@ export class PaymentReview extends ExternalStore<ReviewState> {
 
   readonly pay: Pay = (...args) => {
     this.dismiss();
-    const call = this.#checkCall(args);
+    const call = this.#reportError(() => this.#checkCall(args));
     if (call !== undefined) this.#sender.pay(call.payees, call.options, 0, this.#check);
   };
 

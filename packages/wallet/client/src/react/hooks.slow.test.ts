@@ -1,6 +1,6 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { memoryStore } from "@mobilecoin-ts/sdk";
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
+import { describeError, INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { createIdempotencyKey, mainnet, openWallet } from "@mobilecoin-ts/sdk/worker";
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
@@ -458,6 +458,24 @@ test("pay and review refuse a key that differs from the hook's own", async () =>
   await poll(() => app.now.send.status).toBe("paid");
 });
 
+test("a rejected review does not warn that the payment may have gone through", async () => {
+  const app = await mountApp("order-1");
+  const form = { ...invoice, note: "Lunch" };
+  const describeRefusal = async (call: () => void) => {
+    call();
+    await poll(() => app.now.send.error).toBeDefined();
+    const sentence = describeError(app.now.send.error);
+    app.now.send.dismiss();
+    await poll(() => app.now.send.error).toBeUndefined();
+    return sentence;
+  };
+  expect(await describeRefusal(() => app.now.send.review(form))).toMatch(/not valid/);
+  expect(await describeRefusal(() => app.now.send.review(invoice, { idempotencyKey: "order-2" }))).toMatch(
+    /not valid/,
+  );
+  expect(await describeRefusal(() => app.now.send.pay(form))).toMatch(/may have gone through/);
+});
+
 test("pay and confirm refuse another key while a payment can still land", async () => {
   const app = await mountApp();
   const other = mount(() => usePayment(app.now.wallet));
@@ -514,7 +532,8 @@ test("the hook reports misplaced arguments, and starts no payment", async () => 
   for (const [name, hookOptions, args] of mistakes) {
     const hook = callHook(hookOptions);
     Reflect.apply(hook.now[name], undefined, args);
-    await poll(() => hook.now).toMatchObject({ status: "idle", error: { data: { outcome: "unknown" } } });
+    const data = name === "review" ? { pays: "no" } : { outcome: "unknown" };
+    await poll(() => hook.now).toMatchObject({ status: "idle", error: { data } });
   }
   const hook = callHook(null);
   hook.now.review(invoice);

@@ -159,7 +159,7 @@ describe("a network connection", () => {
     await connection.networkState();
     for (const server of [first, second]) server.onCall = failWith(Code.Unavailable);
     expect(await rejectionOf(connection.networkState())).toMatchObject({
-      code: "ServiceUnavailable",
+      code: expect.stringMatching(/^(Fog|Node)Unavailable$/),
       retryable: true,
       data: { taken: "no" },
     });
@@ -178,7 +178,7 @@ describe("a network connection", () => {
       await query();
       expect(first.calls).toEqual(["CheckKeyImages", "Auth", "CheckKeyImages"]);
       first.onCall = failWith(code);
-      expect(await rejectionOf(query())).toMatchObject({ code: "ServiceUnavailable", retryable: true });
+      expect(await rejectionOf(query())).toMatchObject({ code: "FogUnavailable", retryable: true });
     },
   );
 
@@ -252,7 +252,7 @@ describe("a network connection", () => {
     expect(await rejectionOf(connection.propose(tx))).toMatchObject(lost);
     expect([proposalsTo(first), proposalsTo(second)]).toEqual([0, 2]);
     second.onCall = failWith(Code.Unavailable);
-    const unreached = { code: "ServiceUnavailable", retryable: true, data: { taken: "no" } };
+    const unreached = { code: "NodeUnavailable", retryable: true, data: { taken: "no" } };
     expect(await rejectionOf(connection.propose(tx))).toMatchObject(unreached);
     const abortError = await rejectionOf(connection.propose(tx, { signal: AbortSignal.abort() }));
     expect(abortError.data.taken).toBe("no");

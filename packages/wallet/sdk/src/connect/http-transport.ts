@@ -35,6 +35,11 @@ export function mayNeedGrpc(error: unknown): boolean {
   return [GRPC_HINT, CORS_HINT].some((hint) => error.rawMessage.endsWith(hint));
 }
 
+/** Returns the reason for a failed call without the suggestion that the network rejects cross-origin requests. */
+export function omitCorsHint(reason: string): string {
+  return reason.replace(`; ${CORS_HINT}`, "");
+}
+
 export interface HttpTransportOptions {
   /** The function that sends requests. Defaults to the global `fetch`. */
   readonly fetch?: typeof fetch;

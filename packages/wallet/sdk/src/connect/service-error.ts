@@ -6,7 +6,8 @@ import { CredentialsUnavailable } from "../network/http/credentials.ts";
 import { isBlockedByPolicy } from "../network/http/http-requests.ts";
 import { isBlocked } from "../network/http/http-response.ts";
 import { explainWrongClock } from "../network/wrong-clock.ts";
-import { mayNeedGrpc } from "./http-transport.ts";
+import { mayNeedGrpc, omitCorsHint } from "./http-transport.ts";
+import type { Reachability } from "./reachability.ts";
 
 /** The names of the network services that a wallet calls. */
 export type ServiceName = "consensus" | "fogView" | "fogLedger";
@@ -16,6 +17,8 @@ export interface Server {
   readonly service: ServiceName;
   /** The server's URI, without credentials. */
   readonly uri: string;
+  /** The results of the connection's calls to all services. */
+  readonly reachability?: Reachability;
 }
 
 const NAMES: Readonly<Record<ServiceName, string>> = {
@@ -23,6 +26,9 @@ const NAMES: Readonly<Record<ServiceName, string>> = {
   fogView: "Fog view",
   fogLedger: "Fog ledger",
 };
+
+/** Matches the Node.js error codes for a TLS certificate that is not trusted. */
+const UNTRUSTED_CERTIFICATE = /CERT|^UNABLE_TO_VERIFY_LEAF_SIGNATURE$|^INVALID_CA$/;
 
 /** How to handle a failed read: retry on any server, retry only on a different server, or give up. */
 export type Remedy = "again" | "elsewhere" | "none";
@@ -64,9 +70,10 @@ export function tooManyRequests(retryAfterMs: number): ConnectError {
 /**
  * Converts the error from a failed call to an `SdkError`. Use it for a read that will not be retried, or for a proposal
  * that the node did not process. Errors about the request itself, such as exceeding a size limit, are returned
- * unchanged.
+ * unchanged. An outage is `NodeUnavailable` or `FogUnavailable`, and `ServiceUnavailable` is for a server that is up, but
+ * that this client cannot use.
  */
-export function serviceError(error: unknown, { service, uri }: Server): unknown {
+export function serviceError(error: unknown, { service, uri, reachability }: Server): unknown {
   const serverName = `${NAMES[service]} at ${uri}`;
   const failure = (code: SdkErrorCode, text: string, retryable: boolean, data = {}): SdkError =>
     new SdkError(code, `${serverName} ${text}`, {
@@ -110,8 +117,11 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
   if (isBlockedByPolicy(error))
     return failure("ServiceUnavailable", `is unreachable, because ${reason}`, false);
   if (isBlocked(error)) return failure("ServiceUnavailable", `denied access with ${reason}`, false);
-  if (mayNeedGrpc(error))
-    return failure("ServiceUnavailable", `is not responding over HTTP: ${reason}`, true);
+  const certificateProblem = findCertificateProblem(error);
+  if (certificateProblem !== undefined) {
+    const text = `has a TLS certificate that this device does not trust: ${certificateProblem}; check the URI, and whether a proxy intercepts the connection`;
+    return failure("ServiceUnavailable", text, true);
+  }
   switch (code) {
     case Code.Unauthenticated:
       if (error.cause instanceof CredentialsUnavailable)
@@ -144,13 +154,29 @@ export function serviceError(error: unknown, { service, uri }: Server): unknown 
     case Code.NotFound:
     case Code.AlreadyExists:
       return error;
-    default:
-      return failure(
-        "ServiceUnavailable",
-        `is not responding: ${reason}; check the internet connection, or retry later`,
-        true,
-      );
+    default: {
+      const data = { code: Code[code], ...(reachability?.seemsOffline && { suspect: "connection" }) };
+      const outage = service === "consensus" ? "NodeUnavailable" : "FogUnavailable";
+      return failure(outage, describeOutage(error, reachability), true, data);
+    }
   }
+}
+
+/** Returns the predicate of an outage's message, with the advice that the other services' responses support. */
+function describeOutage(error: ConnectError, reachability: Reachability | undefined): string {
+  const reason = reachability?.hasResponded ? omitCorsHint(error.rawMessage) : error.rawMessage;
+  const problem = `is not responding${mayNeedGrpc(error) ? " over HTTP" : ""}: ${reason}`;
+  return reachability?.seemsOffline
+    ? `${problem}; both Fog and the nodes are unreachable, so check the internet connection`
+    : `${problem}; retry later`;
+}
+
+/** Returns the reason why Node.js rejected a server's TLS certificate, or undefined if the error has another cause. */
+function findCertificateProblem(error: unknown): string | undefined {
+  for (let reason = error, depth = 0; reason instanceof Error && depth < 10; reason = reason.cause, depth++) {
+    if ("code" in reason && UNTRUSTED_CERTIFICATE.test(String(reason.code))) return reason.message;
+  }
+  return undefined;
 }
 
 /**

@@ -8,8 +8,9 @@ import { FogKeyImageAPI, FogMerkleProofAPI } from "@mobilecoin-ts/wire/gen/fog_l
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import type { CredentialCache } from "../network/http/credentials.ts";
 import { isMethodRejected } from "../network/http/http-response.ts";
+import type { Reachability } from "./reachability.ts";
 import type { ServerHealth } from "./server-health.ts";
-import { remedyFor, requestedRetryDelay } from "./service-error.ts";
+import { remedyFor, requestedRetryDelay, type ServiceName } from "./service-error.ts";
 
 /**
  * The services that return `RESOURCE_EXHAUSTED` if they are overloaded. From the block service, that code means that
@@ -39,13 +40,15 @@ export function canHoldRequests({ unary }: Transport): boolean {
 
 export interface WatchOptions {
   readonly clock: Clock;
+  readonly service: ServiceName;
   readonly health: ServerHealth;
+  readonly reachability: Reachability;
   readonly credentials: CredentialCache | undefined;
 }
 
 /** Wraps a transport so that it authenticates each call and records the server's health. */
 export function watchedTransport(transport: ServiceTransport, options: WatchOptions): ServiceTransport {
-  const { clock, health, credentials } = options;
+  const { clock, service, health, reachability, credentials } = options;
   return {
     unary: (method, signal, timeoutMs, header, ...message) => {
       const call = async (authorization?: string) => {
@@ -55,8 +58,10 @@ export function watchedTransport(transport: ServiceTransport, options: WatchOpti
         try {
           const response = await transport.unary(method, signal, timeoutMs, headers, ...message);
           health.answered(clock.now() - startedAt);
+          reachability.recordResponse();
           return response;
         } catch (cause) {
+          if (signal?.aborted !== true) reachability.recordFailure(service, cause);
           const error = FOG_ENCLAVE_SERVICES.has(method.parent.typeName)
             ? overloadAsUnavailable(cause)
             : cause;

@@ -1,5 +1,6 @@
 import { AttestationError } from "@mobilecoin-ts/attestation";
 import { type Clock, growingPause, pause } from "@mobilecoin-ts/runtime";
+import { isStalled } from "../network/call-failure.ts";
 import { isUntrusted } from "../network/untrusted-enclave.ts";
 import type { Closing } from "./closing.ts";
 import type { ServerHealth } from "./server-health.ts";
@@ -11,7 +12,6 @@ import {
   serviceError,
   tooManyRequests,
 } from "./service-error.ts";
-import { isStalled } from "./stall-detector.ts";
 
 /** The maximum number of attempts for a read that fails with transient errors. */
 const MAX_FAILURES = 3;

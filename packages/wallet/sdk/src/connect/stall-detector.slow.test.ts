@@ -4,6 +4,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { FogViewAPI } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { isStalled } from "../network/call-failure.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../testing/memory-server.ts";
@@ -11,7 +12,7 @@ import { MOB } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import { ON_PROGRESS } from "./http-transport.ts";
 import type { ReconnectingTransport } from "./service-transport.ts";
-import { isStalled, StallDetector } from "./stall-detector.ts";
+import { StallDetector } from "./stall-detector.ts";
 
 /** Opens a synced wallet whose calls take `link.delay` seconds of virtual time. */
 async function connect() {

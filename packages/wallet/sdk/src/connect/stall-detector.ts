@@ -12,6 +12,7 @@ import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { AuthMessageSchema, MessageSchema } from "@mobilecoin-ts/wire/gen/attest_pb";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
+import { STALLED } from "../network/call-failure.ts";
 import { ON_PROGRESS, TIMEOUT_MS } from "./http-transport.ts";
 import type { ReconnectingTransport, ServiceTransport } from "./service-transport.ts";
 
@@ -27,16 +28,9 @@ const TICK_MS = 500;
 /** How long a handshake proves that the link is alive. A slow device needs seconds to verify the enclave's evidence. */
 const HANDSHAKE_PROOF_MS = 5_000;
 
-const STALLED = "the connection stopped responding";
-
 interface History {
   silenceMs: number;
   stalls: number;
-}
-
-/** Returns whether a read was cancelled before its timeout, so that it should not count as a full attempt. */
-export function isStalled(error: unknown): boolean {
-  return error instanceof ConnectError && error.rawMessage === STALLED;
 }
 
 /** Learns how long a link's reads take, and replaces the connections on which they stall. */

@@ -2,12 +2,12 @@ import { readFileSync } from "node:fs";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/internal/error";
 import type { ErrorData } from "@mobilecoin-ts/runtime";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { SdkError, type SdkErrorCode } from "../error.ts";
 import { insufficientFunds, keyCancelled, keyReused, paymentStopped } from "../payments/model/errors.ts";
-import { withOutcome } from "../payments/model/outcome.ts";
+import { readOutcome, withOutcome } from "../payments/model/outcome.ts";
 import { reportLag } from "../payments/plan/shortfall.ts";
-import { ledgerOfStrangers, MOB, walletOf } from "../testing/people.ts";
+import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { describeError } from "./describe-error.ts";
 
 const MESSAGE = "Fog view at insecure-fog-view://localhost:5200/ is not responding";
@@ -54,7 +54,12 @@ test.each(["Rejected", "TombstonePassed", "SpentByAnotherPayment", "UnknownPayme
 );
 
 test.each([
-  [create("FogUnavailable"), "Cannot reach the payment network. Check your connection."],
+  [
+    create("FogUnavailable", { suspect: "connection" }),
+    "Cannot reach the payment network. Check your connection.",
+  ],
+  [create("InsufficientFunds", { reserved: 2n }), "A pending payment is holding"],
+  [create("InsufficientFunds", { reserved: 2n, offered: 1n }), "An open offer is holding"],
   [create("AttestationRefused", { clock: "behind" }), "date or time"],
   [create("FogKeyUnavailable", { reason: "invalidAddress" }), "cannot receive payments"],
   [create("GiftUnavailable", { state: "pending" }), "not ready yet"],
@@ -90,6 +95,33 @@ test("a replaced payment points to the history, and does not claim which payment
   const sentence = describeError(markUnpaid(create("InvalidPayment", { reason: "replaced" })));
   expect(sentence).toMatch(/history.*send a new payment/);
   expect(sentence).not.toMatch(/later|earlier|newer/);
+});
+
+test.each(["FogUnavailable", "NodeUnavailable", "ServiceUnavailable"] as const)(
+  "%s does not blame the connection unless the browser is offline",
+  (code) => {
+    expect(describeError(create(code))).toBe(
+      "The payment network is not available right now. Check back later.",
+    );
+    onTestFinished(() => void vi.unstubAllGlobals());
+    vi.stubGlobal("navigator", { onLine: false });
+    expect(describeError(create(code))).toMatch(/Check your connection/);
+  },
+);
+
+test("a quote for a reserved or a spent input names that cause, and does not claim that its key is unpaid", async () => {
+  const account = AccountKey.random();
+  const ledger = ledgerOfStrangers();
+  ledger.fund(account.defaultSubaddress, [5n * MOB]);
+  await using wallet = await walletOf(account, ledger);
+  const inputs = (await wallet.sync()).unspent.map(({ txOut }) => txOut.publicKey);
+  const quote = () =>
+    wallet.quote({ to: wallet.address, amount: MOB }, { inputs }).catch((error: unknown) => error);
+  const offer = await wallet.swaps.offer(MOB, "1 eUSD");
+  expect(describeError(await quote())).toMatch(/^These funds are reserved/);
+  await (await wallet.swaps.cancel(offer)).confirmed(QUICKLY);
+  expect(describeError(await quote())).toMatch(/^Another payment has used these funds/);
+  expect(readOutcome(await quote()).outcome).toBe("unknown");
 });
 
 test("never shows the text of an unknown error", () => {

@@ -8,7 +8,7 @@ import { formatAmount } from "../amounts.ts";
 import { isCodedError, SdkError, type SdkErrorCode, type SdkErrorData } from "../error.ts";
 import { isBlockedByAttestation } from "../network/untrusted-enclave.ts";
 import { readKeyRejection } from "../payments/model/key-errors.ts";
-import { findErrorOutcome } from "../payments/model/outcome.ts";
+import { findErrorOutcome, isNonPaying } from "../payments/model/outcome.ts";
 import { type ClassifiedCode, findFailureReason, type SdkFailureReason } from "./failure-reason.ts";
 
 const UNEXPECTED = "Something went wrong.";
@@ -31,6 +31,8 @@ const PAYMENT_FAILURES: readonly SdkErrorCode[] = [
 
 const BY_REASON: Readonly<Record<SdkFailureReason, string>> = {
   unreachable: "Cannot reach the payment network. Check your connection.",
+  outage: "The payment network is not available right now. Check back later.",
+  heldByOffer: "An open offer is holding these funds. Cancel it, or wait until it expires.",
   notEnough: "Your available balance is too low.",
   inPieces: "Your balance is in too many small amounts, which must be merged first.",
   feeTooHigh: "The network fee is higher than the approved limit.",
@@ -194,7 +196,7 @@ const BY_ACCOUNT_CODE: Readonly<Record<AccountErrorCode, string>> = {
  *
  * await wallet.sync().catch((error) => {
  *   console.error(error);
- *   alert(describeError(error)); // Cannot reach the payment network. Check your connection.
+ *   alert(describeError(error)); // The payment network is not available right now. Check back later.
  * });
  * ```
  */
@@ -208,7 +210,8 @@ export function describeError(error: unknown): string {
   if (error instanceof AccountError) return BY_ACCOUNT_CODE[error.code] ?? UNEXPECTED;
   if (isOverlongGiftNote(error)) return NOTE_TOO_LONG;
   if (!(error instanceof SdkError)) return UNEXPECTED;
-  if (outcome === undefined && PAYMENT_FAILURES.includes(error.code)) return MAY_BE_PAID;
+  if (outcome === undefined && !isNonPaying(error) && PAYMENT_FAILURES.includes(error.code))
+    return MAY_BE_PAID;
   const reason = findFailureReason(error);
   const detailed = BY_DETAIL[error.code]?.[String(error.data.reason ?? error.data.state)];
   return (
@@ -257,6 +260,10 @@ function describeData(error: SdkError): string | undefined {
     case "FogUnavailable":
     case "NodeUnavailable":
       return data.blocksBehind === undefined ? undefined : CATCHING_UP;
+    case "OutcomeUnknown":
+      return isNonPaying(error)
+        ? "This action was interrupted. Check whether it has taken effect."
+        : undefined;
     case "NotEnoughMixins":
       return error.retryable ? CATCHING_UP : undefined;
     default:
@@ -265,6 +272,7 @@ function describeData(error: SdkError): string | undefined {
 }
 
 function describeShortfall({ data }: SdkError): string | undefined {
+  if (data.offered !== undefined) return BY_REASON.heldByOffer;
   if (data.reserved !== undefined)
     return "A pending payment is holding these funds. Wait for it to finish, or cancel it.";
   const { required, available, tokenId } = data;

@@ -25,12 +25,12 @@ const REASONS = {
   GiftUnavailable: "giftClaimed",
   InvalidOffer: "offerInvalid",
   OfferUnavailable: "offerGone",
-  NodeUnavailable: "unreachable",
-  FogUnavailable: "unreachable",
-  ServiceUnavailable: "unreachable",
-  Unauthenticated: "unreachable",
-  RateLimited: "unreachable",
-  BadAnswer: "unreachable",
+  NodeUnavailable: "outage",
+  FogUnavailable: "outage",
+  ServiceUnavailable: "outage",
+  Unauthenticated: "outage",
+  RateLimited: "outage",
+  BadAnswer: "outage",
   /** The amount needs funds that the Ledger device has not checked yet. */
   SignerUnavailable: "fundsUnchecked",
   DeviceNotConnected: "deviceNotConnected",
@@ -50,6 +50,10 @@ export type SdkFailureReason =
   | (typeof REASONS)[ClassifiedCode]
   /** A server's evidence is not valid at this device's time. */
   | "wrongClock"
+  /** The device seems to be offline. Without such evidence, the reason is `outage`. */
+  | "unreachable"
+  /** The account has the funds, but an open offer has reserved them. */
+  | "heldByOffer"
   | "fogCertificateExpired"
   | "giftCancelled"
   | "giftPending";
@@ -62,6 +66,9 @@ export function findFailureReason(error: unknown): SdkFailureReason | undefined 
   if (data.certificateExpiredAt !== undefined) return "fogCertificateExpired";
   if (code === "GiftUnavailable" && data.state === "cancelled") return "giftCancelled";
   if (code === "GiftUnavailable" && data.state === "pending") return "giftPending";
+  if (data.offered !== undefined) return "heldByOffer";
   const reasons: Readonly<Record<string, SdkFailureReason>> = REASONS;
-  return reasons[code];
+  const reason = reasons[code];
+  const isOffline = data.suspect === "connection" || globalThis.navigator?.onLine === false;
+  return reason === "outage" && isOffline ? "unreachable" : reason;
 }

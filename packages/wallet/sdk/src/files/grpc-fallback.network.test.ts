@@ -61,7 +61,7 @@ afterEach(() => parts.disposeAsync());
 test("names the option if the server speaks only gRPC and there is no fallback", async () => {
   await using connection = connectNetwork(network);
   await expect(connection.propose(tx)).rejects.toMatchObject({
-    code: "ServiceUnavailable",
+    code: "NodeUnavailable",
     message: expect.stringMatching(/speaks only gRPC.*`fallbackTransport`/),
     data: { taken: "no" },
   });

@@ -71,3 +71,11 @@ export function neverConnected(error: unknown): boolean {
   }
   return false;
 }
+
+/** The reason for a read that `StallDetector` has cancelled. */
+export const STALLED = "the connection stopped responding";
+
+/** Returns whether a read was cancelled before its timeout, so that it should not count as a full attempt. */
+export function isStalled(error: unknown): boolean {
+  return error instanceof ConnectError && error.rawMessage === STALLED;
+}

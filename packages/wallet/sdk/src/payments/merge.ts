@@ -7,7 +7,7 @@ import type { NetworkState } from "../network/ledger-access.ts";
 import type { PaymentContext } from "./context.ts";
 import type { PaymentRecord } from "./journal/state.ts";
 import { type AmountLike, amountWithToken, readValue } from "./model/arguments.ts";
-import { insufficientFunds, outputReserved } from "./model/errors.ts";
+import { insufficientFunds, needsMerging, outputReserved } from "./model/errors.ts";
 import type { FeeOptions, WaitOptions } from "./model/prepared-payment.ts";
 import type { PaymentTerms } from "./model/terms.ts";
 import { Payment } from "./payment.ts";
@@ -15,7 +15,13 @@ import { sumOf } from "./plan/inputs.ts";
 import type { Intent } from "./plan/intent.ts";
 import { readDefragId } from "./plan/merge-leases.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
-import { type Conditions, MAX_ROUND_MERGES, planMerges, planRound } from "./plan/output-planner.ts";
+import {
+  type Conditions,
+  countInputSlots,
+  MAX_ROUND_MERGES,
+  planMerges,
+  planRound,
+} from "./plan/output-planner.ts";
 import { minimumFeeOf, requireAcceptableFee } from "./plan/planner.ts";
 import { RoundReads } from "./plan/round-reads.ts";
 import { isShortfall } from "./plan/shortfall.ts";
@@ -26,8 +32,8 @@ export interface MergeGoal {
   /** The token to merge. Defaults to the token of `amount`, or 0 if `amount` does not specify one. */
   readonly tokenId?: bigint;
   /**
-   * The target number of outputs. Merging stops once this many outputs can cover the amount. Defaults to a payment's
-   * input limit. Use 1 to prepare for a swap offer.
+   * The number of outputs that must hold the amount, without a fee. Use 1 to prepare for a swap offer. By default,
+   * merging stops once one payment can spend the amount and its fee.
    */
   readonly outputs?: number;
 }
@@ -300,7 +306,9 @@ async function planNextRound(
   const { tokenId, amount } = terms;
   const conditions = { fee: minimumFeeOf(network, tokenId), txOutCount: network.txOutCount };
   const { fee, txOutCount } = conditions;
-  const paymentFee = need.fee ?? fee;
+  // An offer or a swap pays no fee in this token, and a payment has spare inputs for it.
+  const hasSpareInputs = need.outputs !== undefined && need.outputs < countInputSlots(txOutCount);
+  const paymentFee = hasSpareInputs ? 0n : (need.fee ?? fee);
   const spared = await planner.findSpared(need, paymentFee, need.isForeign);
   const largest = planner
     .available(tokenId)
@@ -321,7 +329,7 @@ async function planNextRound(
     if (largest.length > 0) requireRingMembers(RING_SIZE, txOutCount);
     const error = insufficientFunds(
       "the balance does not cover the amount and the fees for merging",
-      { tokenId, amount, fee },
+      { tokenId, amount, fee: paymentFee },
       listValues(largest),
     );
     throw planner.explainShortfall(error, { terms }, blockCount);
@@ -329,10 +337,9 @@ async function planNextRound(
   requireAcceptableFee(fee, need);
   const { merges, mergeAmount, group } = plan;
   if (merges > maxMerges) {
-    throw new SdkError(
-      "WouldNeedDefragmentation",
+    throw needsMerging(
       `the account's outputs have changed, so the payment needs ${merges} more merges instead of ${maxMerges}; approve a new quote with the same idempotency key`,
-      { data: { tokenId, merges, mergeAmount, mergeFee: fee } },
+      { merges, mergeAmount, mergeFee: fee, goal: { amount: target - fee, tokenId } },
     );
   }
 

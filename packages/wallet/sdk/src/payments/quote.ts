@@ -1,5 +1,6 @@
 import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import { markNonPaying } from "./model/outcome.ts";
 import type { Pipeline } from "./pipeline.ts";
 import type { Intent } from "./plan/intent.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
@@ -43,7 +44,7 @@ export async function quoteOf({ drafter, planner, ledger }: Pipeline, intent: In
     return createQuote({ tokenId, amount, fee, merges: 0 });
   } catch (cause) {
     const error = planner.explainShortfall(cause, intent, blockCount);
-    if (!(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw error;
+    if (!(error instanceof SdkError && error.is("WouldNeedDefragmentation"))) throw markNonPaying(error);
     return createQuote({ tokenId, amount, fee: error.data.mergeFee, merges: error.data.merges });
   }
 }

@@ -214,7 +214,7 @@ class Sweep {
       if (values.length > 0) requireRingMembers(RING_SIZE, txOutCount);
       const problem = `nothing remains to sweep after the fee${this.#reserve > 0n ? " and the reserve" : ""}`;
       const error = insufficientFunds(problem, { tokenId, amount, fee }, values);
-      throw planner.explainShortfall(error, intent, blockCount);
+      throw planner.explainShortfall(error, intent, blockCount, this.#reserve + owed);
     }
     const quote = await this.#approve(
       isCapped ? await this.#quoteFixed(intent) : createQuote({ tokenId, amount, fee, merges }),
@@ -271,6 +271,8 @@ class Sweep {
 
 function explainFixedAmount(error: unknown, { terms: { amount, tokenId } }: Intent): unknown {
   if (!(error instanceof SdkError && error.is("InsufficientFunds"))) return error;
+  // The message already has the remedy.
+  if (error.data.offered !== undefined) return error;
   const advice = `the idempotency key is bound to ${formatTokenAmount(amount, tokenId)}, so add funds, or cancel this sweep and use a new key once the ledger shows it as cancelled`;
   return new SdkError("InsufficientFunds", `${error.message}; ${advice}`, { data: error.data });
 }

@@ -1,6 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { systemClock, wallClock } from "@mobilecoin-ts/runtime";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { describeError } from "../failures/describe-error.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { FEE, ledgerOfStrangers } from "../testing/people.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
@@ -45,6 +46,17 @@ test.each(["pay", "gift"])("a restart does not send a discarded payment (%s)", a
   await restartWithChange();
   expect(await result).toMatchObject(CANCELLED);
   expect((await wallet.payment("order"))?.status).toEqual({ state: "void", reason: "discarded" });
+});
+
+test.each(["offer", "merge"])("an interrupted %s is not described as a payment", async (kind) => {
+  const { ledger, phone, wallet } = await open();
+  await wallet.sync();
+  vi.spyOn(ledger, "networkState").mockImplementationOnce(() => {
+    phone.view.terminate();
+    return new Promise(() => {});
+  });
+  const call = kind === "offer" ? wallet.swaps.offer(MOB, "1 eUSD") : wallet.merge({ amount: MOB }).next();
+  expect(await call.catch(describeError)).toMatch(/^This action was interrupted/);
 });
 
 test("a restart does not send a payment that was discarded after its lease had expired", async () => {

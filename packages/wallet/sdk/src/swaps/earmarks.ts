@@ -10,10 +10,13 @@ import type { AccountSource } from "../account/account-source.ts";
 import { isGift, type WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
 import { SdkError } from "../error.ts";
 import { readFormerOffers } from "../migrations/offers.ts";
+import { markNonPaying } from "../payments/model/outcome.ts";
 import type { Earmarks } from "../payments/plan/planner.ts";
+import type { OpenOffer } from "../payments/plan/shortfall.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import { hasExpired, isSameOffer, OfferLog, readTombstone } from "./offer-log.ts";
 import { mergeWindows, type OfferWindow, offerWindowCodec } from "./offer-windows.ts";
+import { termsOf } from "./swap-terms.ts";
 
 /** The record kind for the single record that lists the account's offers. */
 const OFFERS = "offers";
@@ -70,9 +73,18 @@ export class GiftsAndOffers implements Earmarks {
 
   has(output: WalletTxOut, cancelled?: bigint): boolean {
     if (isGift(output)) return true;
-    if (this.#offers.size === 0) return false;
-    const open = this.#offers.get(bytesToHex(output.keyImage))?.filter((offer) => this.#isOpen(offer)) ?? [];
+    const open = this.#listOpen(output);
     return open.length > 0 && open.every((offer) => readTombstone(offer) !== cancelled);
+  }
+
+  findOffer(output: WalletTxOut): OpenOffer | undefined {
+    const offer = this.#listOpen(output).at(-1);
+    return offer && termsOf(offer);
+  }
+
+  #listOpen({ keyImage }: WalletTxOut): Offers {
+    if (this.#offers.size === 0) return [];
+    return this.#offers.get(bytesToHex(keyImage))?.filter((offer) => this.#isOpen(offer)) ?? [];
   }
 
   /**
@@ -151,7 +163,7 @@ export class GiftsAndOffers implements Earmarks {
     const bytes = await this.#records.get(OFFERS, "").catch(() => {
       const message =
         "the wallet's store failed, so the offer may have been stored; check swaps.list before you retry";
-      throw new SdkError("OutcomeUnknown", message, { cause });
+      throw markNonPaying(new SdkError("OutcomeUnknown", message, { cause }));
     });
     const list = offersCodec.decode(bytes ?? new Uint8Array(0));
     if (added.every((offer) => list.offers.some((other) => isSameOffer(other, offer)))) return list;

@@ -10,10 +10,10 @@ import {
   withMembershipProofs,
 } from "@mobilecoin-ts/transaction";
 import type { WalletTxOut } from "../account/outputs/wallet-tx-out.ts";
-import { SdkError } from "../error.ts";
+import type { SdkError } from "../error.ts";
 import { fogKeysFor } from "../network/fog-keys.ts";
 import type { PaymentContext } from "../payments/context.ts";
-import { insufficientFunds } from "../payments/model/errors.ts";
+import { insufficientFunds, needsMerging } from "../payments/model/errors.ts";
 import { credentialsOf } from "../payments/plan/inputs.ts";
 import { planMerges } from "../payments/plan/output-planner.ts";
 import { minimumFeeOf } from "../payments/plan/planner.ts";
@@ -87,7 +87,6 @@ function noSingleOutput(
 ): SdkError {
   const values = free.map(({ amount }) => amount.value);
   const merging = planMerges(values, value, { fee, txOutCount }, { maxInputs: 1 });
-  const data = { tokenId, outputs: free.length };
   if (merging === undefined) {
     return insufficientFunds(
       "the spendable balance does not cover the offer",
@@ -95,9 +94,15 @@ function noSingleOutput(
       values,
     );
   }
-  return new SdkError(
-    "WouldNeedDefragmentation",
-    "no single output covers the offered amount; call `merge` with `outputs: 1` first",
-    { data: { ...data, merges: merging.merges, mergeAmount: merging.mergeAmount, mergeFee: fee } },
+  const { merges, mergeAmount } = merging;
+  return needsMerging(
+    "no single output covers the offered amount; pass this error's `data.goal` to `merge` first",
+    {
+      outputs: free.length,
+      merges,
+      mergeAmount,
+      mergeFee: fee,
+      goal: { amount: value, tokenId, outputs: 1 },
+    },
   );
 }

@@ -4,7 +4,7 @@ import { beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
 import { requiredOutputsOf } from "../payments/plan/inputs.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
-import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
+import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 
 const maker = AccountKey.random();
 const price = { value: 5000n, tokenId: 1n };
@@ -34,6 +34,64 @@ test.each([
     ]);
   },
 );
+
+test.each([
+  { blocks: 2, cost: FEE, result: { purpose: "cancelSwap" } },
+  {
+    blocks: 3,
+    cost: 0n,
+    result: { code: "OfferUnavailable", data: { state: "expired", outcome: "unpaid" } },
+  },
+])("cancelling an offer of 3 blocks costs $cost after $blocks blocks", async ({ blocks, cost, result }) => {
+  await using wallet = await walletOf(maker, ledger);
+  const offer = await wallet.swaps.offer(MOB, price, { tombstoneDistance: 3n });
+  for (let block = 0; block < blocks; block++) ledger.append([]);
+  expect(await wallet.swaps.cancel(offer).catch((error: unknown) => error)).toMatchObject(result);
+  expect((await wallet.sync()).balance().spendable).toBe(5n * MOB - cost);
+});
+
+test("a node's claim that an offer has expired does not prevent its cancellation", async () => {
+  await using wallet = await walletOf(maker, ledger);
+  const offer = await wallet.swaps.offer(MOB, price, { tombstoneDistance: 3n });
+  const state = await ledger.networkState();
+  vi.spyOn(ledger, "networkState").mockResolvedValue({ ...state, blockCount: state.blockCount + 5n });
+  Object.assign(ledger, { heights: async () => state });
+  await wallet.quote({ to: wallet.address, amount: 1n }).catch(() => {});
+  expect(await wallet.swaps.cancel(offer)).toMatchObject({ purpose: "cancelSwap" });
+});
+
+test.each(["appended", "forgotten"] as const)(
+  "repeating a cancellation after the expiry returns it, if the node has %s it",
+  async (fate) => {
+    await using wallet = await walletOf(maker, ledger);
+    const offer = await wallet.swaps.offer(MOB, price, { tombstoneDistance: 3n });
+    ledger.fate = fate;
+    const { id } = await wallet.swaps.cancel(offer);
+    for (let block = 0; block < 3; block++) ledger.append([]);
+    const outcome = fate === "appended" ? "paid" : "unknown";
+    expect(await wallet.swaps.cancel(offer)).toMatchObject({ id, outcome });
+  },
+);
+
+test("a rejected cancellation is not sent again after the expiry", async () => {
+  await using wallet = await walletOf(maker, ledger);
+  const offer = await wallet.swaps.offer(MOB, price, { tombstoneDistance: 1n });
+  ledger.fate = "rejected";
+  await expect(wallet.swaps.cancel(offer)).rejects.toMatchObject({ code: "Rejected" });
+  ledger.fate = "appended";
+  ledger.append([]);
+  await expect(wallet.swaps.cancel(offer)).rejects.toMatchObject({ code: "OfferUnavailable" });
+  expect((await wallet.sync()).balance().total).toBe(5n * MOB);
+});
+
+test("an expired offer does not report the pending cancellation of a newer one as its own", async () => {
+  await using wallet = await walletOf(maker, ledger);
+  const old = await wallet.swaps.offer(MOB, price, { tombstoneDistance: 1n });
+  ledger.append([]);
+  ledger.fate = "forgotten";
+  await wallet.swaps.cancel(await wallet.swaps.offer(MOB, price));
+  await expect(wallet.swaps.cancel(old)).rejects.toMatchObject({ data: { state: "expired" } });
+});
 
 test("cancelling an expired offer leaves a newer offer of the same output open", async () => {
   await using wallet = await walletOf(maker, ledger);

@@ -17,13 +17,13 @@ import {
 import { checkCall } from "../payments/model/check-call.ts";
 import { idOfSpending } from "../payments/model/payment-ids.ts";
 import type { FeeOptions, WaitOptions } from "../payments/model/prepared-payment.ts";
-import type { Payment } from "../payments/payment.ts";
+import { Payment } from "../payments/payment.ts";
 import { TOMBSTONE_DISTANCE } from "../payments/pipeline.ts";
 import { historyMemos, sweepIntent } from "../payments/plan/intent.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { TokenSource } from "../tokens.ts";
 import type { GiftsAndOffers } from "./earmarks.ts";
-import { readTombstone } from "./offer-log.ts";
+import { hasExpired, readTombstone } from "./offer-log.ts";
 import { acceptanceIntent, deriveShortSwapId } from "./swap-acceptance.ts";
 import { type OfferTerms, signOffer } from "./swap-offer.ts";
 import { offerStateOf } from "./swap-state.ts";
@@ -132,8 +132,8 @@ export class Swaps {
    * @throws `InvalidPayment` if an amount or `minFill` is invalid, or both amounts are in the same token.
    * @throws `UnknownToken` if the network does not support one of the tokens.
    * @throws `InsufficientFunds` if the spendable balance does not cover the offered amount.
-   * @throws `WouldNeedDefragmentation` if no single output covers the offered amount. Call `wallet.merge` with
-   * `outputs: 1`.
+   * @throws `WouldNeedDefragmentation` if no single output covers the offered amount. Pass the error's `data.goal` to
+   * `wallet.merge`.
    * @throws `OutcomeUnknown` if the store fails and may have stored the offer. Check `list` before you retry.
    * @example
    * ```ts
@@ -278,6 +278,8 @@ export class Swaps {
    * @returns The swap's payment, which is usually still pending.
    * @throws `InvalidOffer` if the offer is malformed or cannot be accepted.
    * @throws `OfferUnavailable` if the offer was already taken, was cancelled or has expired.
+   * @throws `WouldNeedDefragmentation` if the price is spread over too many outputs. Pass the error's `data.goal` to
+   * `wallet.merge`.
    * @throws Any error from `wallet.pay`.
    * @example
    * ```ts
@@ -346,7 +348,8 @@ export class Swaps {
    * @param options The fee limit, and the settings for waiting.
    * @returns The cancellation. The offer can still be accepted until the cancellation is in a block.
    * @throws `InvalidOffer` if the offer is malformed, or another account created it.
-   * @throws `OfferUnavailable` if the offer was already taken.
+   * @throws `OfferUnavailable` if the offer was already taken, or has expired. An expired offer reserves no funds, so
+   * the call sends nothing and costs no fee.
    * @throws Any error from `wallet.pay`.
    * @example
    * ```ts
@@ -369,7 +372,7 @@ export class Swaps {
     { maxFee, ...waiting }: FeeOptions & WaitOptions,
   ): Promise<Payment> {
     const withdrawn = readOffer(bytesOf(offer));
-    const { account, source, sync, pay } = this.#context;
+    const { account, source, sync, pay, pipeline } = this.#context;
     await sync();
     await source.outputs.load([sciKeyImage(withdrawn)]);
     const own = source.outputs.find(sciKeyImage(withdrawn));
@@ -378,15 +381,20 @@ export class Swaps {
         data: { reason: "otherAccount" },
       });
     }
-    // An expired offer does not need to be cancelled, and its output may back a newer offer by now.
-    const { tombstoneBlock = Number.POSITIVE_INFINITY } = termsOf(withdrawn);
+    const terms = termsOf(withdrawn);
     await this.#earmarks.refresh();
-    if (tombstoneBlock <= source.outputs.blockCount && this.#earmarks.has(own)) throw unavailable("expired");
     const intent = {
       ...sweepIntent(this.#context.network, "cancelSwap", own, maxFee, () => historyMemos(account)),
       offerTombstone: readTombstone(withdrawn),
     };
-    return this.#withOfferState(withdrawn, termsOf(withdrawn), () => pay(intent, waiting));
+    // Only the synced blocks prove an expiry, because a node could report any height to keep the offer open.
+    if (own.spentIn === undefined && hasExpired(withdrawn, source.outputs.blockCount)) {
+      const sent = await pipeline.journal.find(intent.id);
+      // A cancellation that was sent in time can still land. If the output backs a newer offer, it cancels that one.
+      if (sent?.state.kind === "pending" && !this.#earmarks.has(own)) return new Payment(sent, this.#context);
+      throw unavailable("expired", "its funds are already free, so nothing was sent");
+    }
+    return this.#withOfferState(withdrawn, terms, () => pay(intent, waiting));
   }
 
   /**
@@ -465,11 +473,11 @@ function bytesOf(offer: SwapOffer | Uint8Array): Uint8Array {
   return isBytes(offer) ? offer : offer.bytes;
 }
 
-function unavailable(state: "taken" | "cancelled" | "expired"): SdkError {
+function unavailable(state: "taken" | "cancelled" | "expired", afterExpiry = "ask for a new one"): SdkError {
   const message = {
     taken: "this offer has already been taken",
     cancelled: "this offer was cancelled",
-    expired: "this offer has expired; ask for a new one",
+    expired: `this offer has expired; ${afterExpiry}`,
   }[state];
   return new SdkError("OfferUnavailable", message, { data: { state } });
 }

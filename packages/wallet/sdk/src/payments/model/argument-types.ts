@@ -43,7 +43,7 @@ export const HISTORY_ENTRY = declareResult(
 );
 export const SHORTFALL = declareResult(
   "tokenId amount fee required available",
-  "outputs reserved action blocksBehind outcome idempotencyKey",
+  "outputs reserved offered pays action blocksBehind outcome idempotencyKey",
 );
 
 export const GIFT = declareResult("value tokenId note createdIn state", "code");

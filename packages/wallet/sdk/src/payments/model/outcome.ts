@@ -106,6 +106,32 @@ export function withOutcome(error: unknown, result: ErrorOutcome): unknown {
   return Object.assign(copy, { stack });
 }
 
+/**
+ * Returns the error to throw from a call that cannot pay, such as a quote. The copy of an `SdkError` states no outcome, so
+ * `describeError` names its cause. It is not `unpaid` either, because the call's key may have paid earlier.
+ */
+export function markNonPaying<Thrown>(error: Thrown): Thrown | SdkError {
+  if (!(error instanceof SdkError)) return error;
+  const { code, message, cause, retryable, stack } = error;
+  const { outcome: _, ...data } = error.data;
+  const copy = new SdkError(code, message, { cause, retryable, data: { ...data, pays: "no" } });
+  return Object.assign(copy, { stack });
+}
+
+/** Runs a check for a call that cannot pay, and applies `markNonPaying` to its error. */
+export function checkNonPaying<Result>(check: () => Result): Result {
+  try {
+    return check();
+  } catch (error) {
+    throw markNonPaying(error);
+  }
+}
+
+/** Returns whether an error is a result of `markNonPaying`. */
+export function isNonPaying({ data }: SdkError): boolean {
+  return data.pays === "no";
+}
+
 /** Works like `withOutcome`, but returns the same object. If several calls throw it, it keeps only what they agree on. */
 export function attachOutcome<Thrown>(error: Thrown, result: ErrorOutcome): Thrown {
   if (typeof error !== "object" || error === null) return error;

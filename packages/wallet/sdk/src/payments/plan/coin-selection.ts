@@ -1,8 +1,7 @@
 import { MAX_INPUTS, RING_SIZE, selectInputs } from "@mobilecoin-ts/transaction";
 import type { UnverifiedTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import { formatTokenAmount } from "../../amounts.ts";
-import { SdkError } from "../../error.ts";
-import { insufficientFunds } from "../model/errors.ts";
+import { insufficientFunds, needsMerging } from "../model/errors.ts";
 import type { PaymentInput } from "./inputs.ts";
 import { sumOf } from "./inputs.ts";
 import { countInputSlots, MAX_VALUE, planMerges } from "./output-planner.ts";
@@ -39,6 +38,8 @@ export interface InputChoiceOptions {
   readonly fee: bigint;
   /** The fee for each merge transaction. Defaults to `fee`. */
   readonly mergeFee?: bigint;
+  /** The network's fee, for which `merge` prepares. Defaults to `fee`. */
+  readonly minimumFee?: bigint | undefined;
   /** The number of inputs that other parties contribute. */
   readonly otherInputs?: number;
   /**
@@ -55,9 +56,7 @@ export interface InputChoiceOptions {
  * Performs coin selection. Returns the oldest outputs that cover the payment. If the account has many outputs, the
  * result also includes the smallest outputs, which are consolidated into the change at no extra cost.
  *
- * @throws SdkError `InsufficientFunds` or `WouldNeedDefragmentation`. The `data` of `WouldNeedDefragmentation` contains
- * the number of merges needed (`merges`), the amount of the first merge (`mergeAmount`) and the fee per merge
- * (`mergeFee`).
+ * @throws SdkError `InsufficientFunds` or `WouldNeedDefragmentation`.
  */
 export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput[] {
   const {
@@ -68,6 +67,7 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
     amount,
     fee,
     mergeFee = fee,
+    minimumFee = fee,
     otherInputs = 0,
     txOutCount,
   } = options;
@@ -85,16 +85,22 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
     values = candidates.map((output) => output.amount.value);
     narrow = selectInputs(values, target, limit);
   }
+  // `MergeGoal.outputs` cannot express the inputs that the merges' own outputs make possible on a small ledger.
+  const maxInputs = otherInputs > 0 ? limit : undefined;
   const merging =
     narrow.result === "wouldNeedDefragmentation" &&
-    planMerges(values, target, { fee: mergeFee, txOutCount }, { otherInputs: otherInputs + fixed.length });
+    planMerges(
+      values,
+      target,
+      { fee: mergeFee, txOutCount },
+      { maxInputs, otherInputs: otherInputs + fixed.length },
+    );
   // If the only problem is that the ledger has too few outputs, let ring selection report that error later.
   const selection = merging === undefined ? selectInputs(values, target, MAX_INPUTS - otherInputs) : narrow;
   if (selection.result === "selected") {
     const chosen = [...fixed, ...selection.positions.map((position) => candidates[position]!)];
     return [...chosen, ...consolidationInputs(preferred, chosen, options)];
   }
-  const data = { tokenId, outputs: candidates.length };
   if (merging === undefined || merging === false) {
     const spendable = [...fixed.map((input) => input.amount.value), ...values];
     throw insufficientFunds(
@@ -104,13 +110,20 @@ export function chooseInputs(options: InputChoiceOptions): readonly PaymentInput
     );
   }
   const { merges, inputs, mergeAmount } = merging;
+  const facts = { outputs: candidates.length, merges, mergeAmount, mergeFee };
+  if (maxInputs !== undefined) {
+    throw needsMerging(
+      `the price is spread over more than the ${limit} outputs that a swap can spend; pass this error's \`data.goal\` to \`merge\` first`,
+      { ...facts, goal: { amount, tokenId, outputs: maxInputs } },
+    );
+  }
   const again = merges === 1 ? "" : `; ${merges} such merges are needed`;
-  throw new SdkError(
-    "WouldNeedDefragmentation",
+  const extraFee = fee > minimumFee ? fee - minimumFee : 0n;
+  throw needsMerging(
     `the amount is spread over more than the ${limit} outputs that one payment can spend; first pay ` +
       `${formatTokenAmount(mergeAmount, tokenId)} to yourself, which merges ${inputs} outputs into one and costs ` +
       `${formatTokenAmount(mergeFee, tokenId)}${again}`,
-    { data: { ...data, merges, mergeAmount, mergeFee } },
+    { ...facts, goal: { amount: amount + extraFee, tokenId } },
   );
 }
 

@@ -32,7 +32,14 @@ import { randomBelow } from "./mixins.ts";
 import type { Conditions } from "./output-planner.ts";
 import type { Reservations } from "./reservations.ts";
 import { stateForRings } from "./rings.ts";
-import { classifyShortfall, explainReserved, isShortfall, reportChecks } from "./shortfall.ts";
+import {
+  classifyShortfall,
+  explainReserved,
+  type HeldFunds,
+  isShortfall,
+  type OpenOffer,
+  reportChecks,
+} from "./shortfall.ts";
 
 /** Everything that determines a transaction, apart from its output keys and randomness. */
 export interface PaymentPlan {
@@ -51,6 +58,8 @@ export interface PaymentPlan {
 export interface Earmarks {
   /** @param cancelled The tombstone block of an offer that the caller is cancelling. If it is open, the result is false. */
   has(output: WalletTxOut, cancelled?: bigint): boolean;
+  /** Returns the open offer that has reserved an output, if there is one. */
+  findOffer(output: WalletTxOut): OpenOffer | undefined;
   /** Loads the gift and offer reservations that other processes have stored. */
   refresh(): Promise<void>;
 }
@@ -213,21 +222,34 @@ export class Planner {
    * Returns the error to report for a failed coin selection. See `classifyShortfall`.
    *
    * @param synced The block count before coin selection. A sync that finishes later must not make the error look final.
+   * @param kept The value that a sweep must leave in the account.
    */
-  explainShortfall(error: unknown, need: Need, synced: bigint): unknown {
+  explainShortfall(error: unknown, need: Need, synced: bigint, kept = 0n): unknown {
     if (!isShortfall(error) || need.inputs !== undefined) return error;
     const { owned } = this.#options.ledger;
     if (error.code === "InsufficientFunds" && this.#awaitsChecks(need)) return reportChecks(owned);
     const isBlocked = this.blockerOf(need) !== undefined;
     const spendable = new Set(owned.spendable(need.terms.tokenId));
-    const held = this.#coveringOutputs(need).filter((output) => this.pendingHolderOf([output], need.id));
-    return classifyShortfall(explainReserved(error, sumOf(held)), {
+    const held = { ...this.#findHeld(need), kept };
+    return classifyShortfall(explainReserved(error, held, this.#options.network), {
       synced,
       network: this.networkBlockCount,
       usesFog: owned.coverage.kind === "fogOnly" || owned.coverage.kind === "recovered",
       mayBeRetry: !isBlocked && need.hasGeneratedId === false,
       awaitsChange: !isBlocked && this.#coveringOutputs(need).some((output) => !spendable.has(output)),
     });
+  }
+
+  /** Returns the funds that pending payments and open offers keep from a need. An offer that is being cancelled counts as pending. */
+  #findHeld({ id, terms: { tokenId }, isSelectable = () => true }: Need): Omit<HeldFunds, "kept"> {
+    const { ledger, earmarks } = this.#options;
+    const unspent = ledger.owned.unspent(tokenId).filter((output) => !isGift(output) && isSelectable(output));
+    const isPending = (output: WalletTxOut) => this.pendingHolderOf([output], id) !== undefined;
+    const offers = unspent.flatMap((output) => {
+      const offer = isPending(output) ? undefined : earmarks.findOffer(output);
+      return offer === undefined ? [] : [{ offer, value: output.amount.value }];
+    });
+    return { tokenId, pending: sumOf(unspent.filter(isPending)), offers };
   }
 
   /** Returns whether the outputs that are waiting for their spend checks may make up for a shortfall. */
@@ -317,6 +339,7 @@ export class Planner {
             ...{ ...cost, fixed, txOutCount: network.txOutCount },
             ...this.#candidates(intent, options, await this.findSpared(intent, cost.fee)),
             mergeFee: taken === undefined ? fee : (network.minimumFees.get(tokenId) ?? 0n),
+            minimumFee: network.minimumFees.get(tokenId),
             locks:
               intent.isUnkeyed || isRandomKey(lockNameOf(intent))
                 ? 0

@@ -2,8 +2,11 @@
  * Decides whether an account is short of funds or only lagging. A shortfall is final only if coin selection saw every
  * block that the network is known to have. Otherwise, the error has `data.blocksBehind`.
  */
+import type { Amount } from "@mobilecoin-ts/transaction";
 import type { OwnedOutputs } from "../../account/state/owned-outputs.ts";
+import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
+import type { TokenSource } from "../../tokens.ts";
 
 interface ShortfallFacts {
   /** The number of blocks that coin selection saw. */
@@ -35,11 +38,52 @@ export function classifyShortfall(error: SdkError, facts: ShortfallFacts): SdkEr
   });
 }
 
-/** Adds the value that pending payments hold to an `InsufficientFunds` error, if it would cover the shortfall. */
-export function explainReserved(error: SdkError, reserved: bigint): SdkError {
-  if (reserved === 0n || !error.is("InsufficientFunds")) return error;
-  if (error.data.available + reserved < error.data.required) return error;
-  return new SdkError("InsufficientFunds", error.message, { data: { ...error.data, reserved } });
+/** The terms by which a user recognizes an offer. */
+export interface OpenOffer {
+  readonly gives: Amount;
+  readonly wants: Amount;
+  readonly tombstoneBlock: bigint | undefined;
+}
+
+/** The unspent funds of a token that coin selection could not use. */
+export interface HeldFunds {
+  readonly tokenId: bigint;
+  /** The value that pending payments hold. */
+  readonly pending: bigint;
+  /** The open offers, each with the value of the output that it has reserved. */
+  readonly offers: readonly { readonly offer: OpenOffer; readonly value: bigint }[];
+  /** The value that must remain in the account, in addition to the error's `required`. */
+  readonly kept: bigint;
+}
+
+/**
+ * Adds the reserved value to an `InsufficientFunds` error, if it would cover the shortfall. If waiting for pending payments
+ * is not enough, the message names the offer that holds the most.
+ */
+export function explainReserved(error: SdkError, held: HeldFunds, tokens: TokenSource): SdkError {
+  // A swap can also lack the fee, which is in the other token.
+  if (!error.is("InsufficientFunds") || error.data.tokenId !== held.tokenId) return error;
+  const { tokenId, pending, offers, kept } = held;
+  const missing = error.data.required + kept - error.data.available;
+  if (pending > 0n && pending >= missing)
+    return new SdkError("InsufficientFunds", error.message, { data: { ...error.data, reserved: pending } });
+
+  const offered = offers.reduce((sum, { value }) => sum + value, 0n);
+  const [largest, ...others] = offers.toSorted((a, b) => Number(b.value - a.value));
+  if (largest === undefined || pending + offered < missing) return error;
+
+  const format = (amount: Amount) => formatTokenAmount(amount.value, amount.tokenId, tokens);
+  const { gives, wants, tombstoneBlock } = largest.offer;
+  const holder = `the open offer of ${format(gives)} for ${format(wants)} has reserved ${format({ value: largest.value, tokenId })}`;
+  const rest =
+    others.length > 0
+      ? `, and other offers have reserved ${format({ value: offered - largest.value, tokenId })}`
+      : "";
+  const expiry = tombstoneBlock === undefined ? "" : `, or wait until it expires at block ${tombstoneBlock}`;
+  const message = `${error.message}, because ${holder}${rest}; cancel it with \`swaps.cancel\`${expiry}`;
+  return new SdkError("InsufficientFunds", message, {
+    data: { ...error.data, reserved: pending + offered, offered },
+  });
 }
 
 /** Returns the retryable error for a payment that depends on outputs whose spend checks have not finished. */

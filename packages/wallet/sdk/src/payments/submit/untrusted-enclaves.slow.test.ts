@@ -156,7 +156,7 @@ test.each([
       const { network, connect } = describeNetwork([trusted, untrusted]);
       await using connection = connectNetwork(network, { ...connect, compareNodes });
       await expect(connection.propose(memory.proposed[0]!)).rejects.toMatchObject({
-        code: code === Code.Unavailable ? "ServiceUnavailable" : "OutdatedClient",
+        code: code === Code.Unavailable ? "NodeUnavailable" : "OutdatedClient",
       });
     }
   },

@@ -29,6 +29,9 @@ const KINDS = {
 } as const satisfies Partial<Record<RpcErrorCode, readonly [number, string]>>;
 const INTERNAL = [-32603, "InternalError"] as const;
 
+/** The fields of an SDK error that only the SDK's own functions read. */
+const SDK_ONLY_FACTS: ReadonlySet<string> = new Set(["goal", "pays", "suspect"]);
+
 /** The HTTP status for each error code in a non-batch request. All other responses have status 200. */
 const STATUSES: Partial<Record<string, number>> = {
   ParseError: 400,
@@ -99,10 +102,9 @@ export function errorResponse(error: unknown, maySubmit = false, outcome: ErrorD
         code: known.code,
         retryable: known.retryable,
         facts: Object.fromEntries(
-          Object.entries({ ...outcome, ...known.data }).map(([name, fact]) => [
-            jsonName(name),
-            fact.toString(),
-          ]),
+          Object.entries({ ...outcome, ...known.data })
+            .filter(([name]) => !SDK_ONLY_FACTS.has(name))
+            .map(([name, fact]) => [jsonName(name), fact.toString()]),
         ),
       },
     },
