@@ -58,6 +58,8 @@ test.for(Object.keys(OPERATIONS))("a %s whose input the wallet lacks is incomple
 
   await using sameStore = await openWallet({ account, network: network.fog, store });
   await using restored = await openWallet({ account, network: network.fog });
+  await using scanned = await walletOf(account, network);
+  expect((await readEntries(scanned)).filter(({ isIncomplete }) => isIncomplete)).toEqual([]);
   expect(complete.map(({ isIncomplete }) => isIncomplete)).toEqual([undefined]);
   // Without the journal, nothing distinguishes what the account paid to itself from an incoming payment.
   const wallets = name.endsWith("the account itself") ? [sameStore] : [sameStore, restored];
@@ -91,4 +93,34 @@ test("an adopted swap is incomplete if it lacks more than the maker's input", as
   expect((await readCheckedHistory(wallet))[0]).toMatchObject({ kind: "swap", isIncomplete: true });
   wallet.trackSubaddresses(5000n);
   expect((await readCheckedHistory(wallet))[0]).toMatchObject({ kind: "swap", isIncomplete: false });
+});
+
+test.for([
+  ["loss", 19n, 2n],
+  ["gain", 1n, 30n],
+] as const)(
+  "an adopted payment without a memo that lacks one input and shows a %s is incomplete",
+  async ([, known, hidden]) => {
+    const network = ledgerOfStrangers();
+    const account = AccountKey.random();
+    network.fund(account.defaultSubaddress, [known * MOB]);
+    network.fund(account.subaddress(5000n), [hidden * MOB]);
+    await using spender = await openWallet({ account, network, subaddresses: [5000n] });
+    const inputs = (await spender.sync()).unspent.map(({ txOut }) => txOut.publicKey);
+    await spender.pay(toBob, { inputs, memos: "none" });
+
+    await using wallet = await walletOf(account, network);
+    await wallet.adopt("copy", network.proposed[0]!, { isSent: false });
+    expect((await readCheckedHistory(wallet))[0]).toMatchObject({ paymentId: "copy", isIncomplete: true });
+  },
+);
+
+test("a claimed gift is complete, although its input is another account's", async () => {
+  const network = ledgerOfStrangers();
+  network.fund(bob.defaultSubaddress, [2n * MOB]);
+  await using sender = await walletOf(bob, network);
+  await using wallet = await walletOf(AccountKey.random(), network);
+  await wallet.gifts.claim((await sender.gifts.create(MOB)).code);
+  const [entry] = await readCheckedHistory(wallet);
+  expect([entry?.kind, entry?.isIncomplete]).toEqual(["giftReceived", undefined]);
 });
