@@ -22,7 +22,7 @@ const OPERATIONS: Record<string, Operation> = {
   burn: (wallet) => wallet.pay({ ...toBob, to: burnAddress() }),
   sweep: (wallet) => wallet.sweep(toBob.to),
   async merge(wallet) {
-    for await (const step of wallet.merge({ amount: 50n * MOB, outputs: 1 })) await step.approve();
+    for await (const step of wallet.merge({ amount: 50n * MOB + MOB / 2n, outputs: 1 })) await step.approve();
   },
   gift: (wallet) => wallet.gifts.create(20n * MOB),
   "swap as the taker": async (wallet, partner) =>
