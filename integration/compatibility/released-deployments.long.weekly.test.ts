@@ -32,7 +32,7 @@ function renderSpecs(chart: string, values: object) {
   return new Map(objects.map(({ kind, metadata, spec }) => [`${kind}/${metadata.name}`, spec]));
 }
 
-/** Applies the upgrade step for values without an output capacity, which keeps their behavior. */
+/** Adds the output capacity to values that lack it, because the chart has no default. */
 function stateOutputCapacity(values: object): object {
   const ledger = z
     .looseObject({ obliviousOutputs: z.union([z.number(), z.string()]).default(0) })
@@ -96,8 +96,12 @@ describe.each(RELEASES.slice(-1))("release $version", { timeout: 900_000 }, ({ v
     const fog = { shards: ["0-10", "10-20", "20-30"], view: { routers: 3 }, ingest: { replicas: 3 } };
 
     for (const own of [{}, defaults, { fog }, ...EXAMPLES.map((name) => read(`examples/${name}.yaml`))]) {
-      const values = { image: defaults.image, objectStore: { image: objectStore.image }, ...own };
-      const current = renderSpecs(CHART, stateOutputCapacity(values));
+      const values = stateOutputCapacity({
+        image: defaults.image,
+        objectStore: { image: objectStore.image },
+        ...own,
+      });
+      const current = renderSpecs(CHART, values);
       for (const [name, { template, ...spec }] of renderSpecs(chart, values)) {
         // This policy gains a port for each new metrics endpoint.
         if (name === "NetworkPolicy/metrics") continue;
