@@ -42,6 +42,7 @@ function defineTier(
       experimental: { viteModuleRunner: false },
       setupFiles: [
         "scripts/test-run/property-tests.ts",
+        "scripts/test-run/scrypt-cache.ts",
         ...(OFFLINE_TIERS.includes(tier) ? ["scripts/test-run/no-ports.ts"] : []),
       ],
       // The AWS client queries the instance metadata service for credentials, which no test may do.

@@ -12,7 +12,7 @@ import { openEngineOn } from "../../packages/wallet/service/src/engine/open-engi
 import { openDatabase } from "../../packages/wallet/service/src/operations/startup/open-directory.ts";
 import type { Connection } from "../../packages/wallet/service/src/storage/database/program.ts";
 import { describeReleases, extractArchive, listArchive, readExpected } from "./released.ts";
-import { cacheScrypt, killAtEachWrite } from "./service-stores.ts";
+import { killAtEachWrite } from "./service-stores.ts";
 
 const ARCHIVE = "wallet-data.tar";
 
@@ -39,8 +39,6 @@ async function readAll({ reads, accounts, audit, invoices }: WalletEngine) {
 
 /** Returns the version in a keyring record. Releases 0.2 and 0.3 reject any other than 1. */
 const readKeyringVersion = async (store: Store) => (await store.get("keyring"))?.[1];
-
-beforeAll(cacheScrypt);
 
 /** Extracts a release's service directory for a suite, and returns what its tests need. */
 function useReleasedService(released: string) {

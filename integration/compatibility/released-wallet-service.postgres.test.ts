@@ -14,13 +14,11 @@ import { afterAll, beforeAll, describe, expect, type TestContext, test } from "v
 import { z } from "zod";
 import { invoiceEventsSchema, ServiceClient, withdrawalsSchema } from "../record-release/clients.ts";
 import { describeReleases, extractArchive, PREVIOUS_RELEASE, readExpected } from "./released.ts";
-import { cacheScrypt, createDatabase } from "./service-stores.ts";
+import { createDatabase } from "./service-stores.ts";
 
 const ARCHIVE = "wallet-data.tar";
 const DESCRIPTION = "openrpc.json";
 const POSTGRES = process.env.MOBILECOIN_TEST_POSTGRES;
-
-beforeAll(cacheScrypt);
 
 interface Schema {
   readonly $ref?: string;

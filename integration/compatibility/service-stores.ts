@@ -1,34 +1,9 @@
 /** Helpers for the tests that open released wallet service stores. */
-import crypto, { randomBytes } from "node:crypto";
-import { syncBuiltinESMExports } from "node:module";
+import { randomBytes } from "node:crypto";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
-import { vi } from "vitest";
 import { type EngineOptions, openEngineOn } from "../../packages/wallet/service/src/engine/open-engine.ts";
 import type { Connection } from "../../packages/wallet/service/src/storage/database/program.ts";
 import { copyDatabase } from "../../packages/wallet/service/src/testing/test-database.ts";
-
-/** Hashes identical inputs only once, because deriving a store's key takes half a second. Returns a function that undoes this. */
-export function cacheScrypt(): () => void {
-  const { scrypt } = crypto;
-  const keys = new Map<string, Buffer>();
-  const spy = vi.spyOn(crypto, "scrypt").mockImplementation((password, salt, length, options, done) => {
-    const inputs = JSON.stringify([password, salt, length, options]);
-    const known = keys.get(inputs);
-    if (known !== undefined) {
-      setImmediate(() => done(null, Buffer.from(known)));
-      return;
-    }
-    scrypt(password, salt, length, options, (error, key) => {
-      if (error === null) keys.set(inputs, Buffer.from(key));
-      done(error, key);
-    });
-  });
-  syncBuiltinESMExports();
-  return () => {
-    spy.mockRestore();
-    syncBuiltinESMExports();
-  };
-}
 
 /** Creates a database on a server, runs `dump` in it, and returns its URL. `cleanup` drops the database. */
 export async function createDatabase(
