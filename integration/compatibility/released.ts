@@ -1,6 +1,14 @@
 /** Locates the recorded interfaces and data of earlier releases. See ../releases/README.md. */
 import { execFileSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import {
+  existsSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { gunzipSync, zstdDecompressSync } from "node:zlib";
 import { describe } from "vitest";
@@ -9,6 +17,9 @@ import { type Expected, expectedSchema } from "../record-release/expected.ts";
 
 const COMMITTED = join(import.meta.dirname, "../releases");
 const DEFAULT_EXTERNAL = join(import.meta.dirname, "../../../shared/released");
+
+/** With the default of 16 KB, decompressing an archive of 40 MB takes thousands of calls. */
+const ARCHIVE_CHUNK_BYTES = 2 ** 24;
 
 /** The directory of the latest release, which alone has recorded programs and interfaces. */
 export const PREVIOUS_RELEASE = join(COMMITTED, RELEASES.at(-1)?.version ?? "");
@@ -79,18 +90,22 @@ export function readCompressedJson(release: string, file: string): unknown {
 /** Returns the description of the stores in a release's `wallet-data` archive. */
 export function readExpected(release: string): Expected {
   const archive = "wallet-data.tar";
-  const path = listArchive(release, archive).find((name) => basename(name) === "expected.json");
+  using directory = mkdtempDisposableSync(join(tmpdir(), "released-"));
+  // The tar program skips over the contents of a file, but would have to read all of a pipe.
+  const file = join(directory.path, archive);
+  writeFileSync(file, readArchive(release, archive));
+  const tar = (...words: string[]) => execFileSync("tar", ["-f", file, ...words], { encoding: "utf8" });
+  const path = tar("-t")
+    .split("\n")
+    .find((name) => basename(name) === "expected.json");
   if (path === undefined) throw new Error(`${archive} in ${release} has no expected.json`);
-  const json = execFileSync("tar", ["-xOf", "-", path], {
-    input: readArchive(release, archive),
-    encoding: "utf8",
-  });
+  const json = tar("-xO", path);
   return expectedSchema.parse(JSON.parse(json));
 }
 
 function readArchive(release: string, archive: string): Uint8Array {
   const path = join(release, archive);
   return existsSync(`${path}.zst`)
-    ? zstdDecompressSync(readFileSync(`${path}.zst`))
+    ? zstdDecompressSync(readFileSync(`${path}.zst`), { chunkSize: ARCHIVE_CHUNK_BYTES })
     : gunzipSync(readFileSync(`${path}.gz`));
 }

@@ -33,14 +33,40 @@ export async function runCommand(words: readonly string[], running?: CommandCont
 }
 
 /** Starts a CLI server, and waits until its output matches `ready`. Disposal stops it gracefully. Throws if it exits first. */
-export async function startServer(words: readonly string[], ready: RegExp, env = process.env) {
-  const command = startMobilecoin(words, env);
+export async function startServer(words: readonly string[], ready: RegExp) {
+  const command = startMobilecoin(words);
   const [match] = await command.says(ready);
   return {
     match,
     async [Symbol.asyncDispose]() {
       command.kill("SIGTERM");
       await command.ended;
+    },
+  };
+}
+
+/**
+ * Works like `startServer`, but saves the seconds that a new process needs to load the sources. Disposal stops every CLI server
+ * in this process.
+ */
+export async function startServerHere(words: readonly string[], ready: RegExp) {
+  const out = new PassThrough({ encoding: "utf8" });
+  const started = Promise.withResolvers<string>();
+  let output = "";
+  out.on("data", (text: string) => {
+    output += text;
+    const match = ready.exec(output);
+    if (match !== null) started.resolve(match[0]);
+  });
+
+  const ended = runWords(words, { terminal: { out, err: out } });
+  const match = await Promise.race([started.promise, ended.then(() => undefined)]);
+  if (match === undefined) throw new Error(`mobilecoin ${words.join(" ")} exited: ${output}`);
+  return {
+    match,
+    async [Symbol.asyncDispose]() {
+      process.emit("SIGINT");
+      await ended;
     },
   };
 }

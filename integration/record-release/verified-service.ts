@@ -1,7 +1,8 @@
+import { writeFileSync } from "node:fs";
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { type Devnet, nodeArchiveFolder } from "@mobilecoin-ts/devnet";
 import { z } from "zod";
-import { readUntil, ServiceClient, startServer } from "./clients.ts";
+import { readUntil, ServiceClient, startServerHere } from "./clients.ts";
 import type { Expected } from "./expected.ts";
 import { MOB } from "./ledger-scenarios.ts";
 
@@ -28,15 +29,17 @@ export async function startVerifiedService(
   { plan }: Devnet,
   resources: AsyncDisposableStack,
 ): Promise<ServiceClient> {
+  const passphraseFile = `${path}.passphrase`;
+  writeFileSync(passphraseFile, passphrase, { mode: 0o600 });
   const words = [
-    ["wallet-service", "--verify-blocks", "--no-api-key"],
+    ["wallet-service", "--verify-blocks", "--no-api-key", "--no-mobilecoind", "--log", "error"],
+    ["--passphrase-file", passphraseFile],
     ["--wallet-db", path],
     ["--listen-port", "0"],
     ["--network", plan.services!.app],
     ["--tx-source-url", nodeArchiveFolder(plan.nodes[0]!)],
   ].flat();
-  const env = { ...process.env, MC_PASSWORD: passphrase };
-  const { match: url } = resources.use(await startServer(words, /http:\S+(?=\/wallet\/v2 )/, env));
+  const { match: url } = resources.use(await startServerHere(words, /http:\S+(?=\/wallet\/v2 )/));
   await readUntil(
     async () => (await fetch(`${url}/ready`, { headers: { connection: "close" } })).ok,
     Boolean,
