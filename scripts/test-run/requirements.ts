@@ -77,6 +77,7 @@ export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
     "Compose",
     "Gramine",
     "Synapse",
+    "ansible-lint",
     "OpenSSL",
     "curl",
     "jq",
