@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
+import { ANSIBLE_SETTINGS } from "./playbook-tasks.ts";
 
 const PLAYBOOK = join(import.meta.dirname, "../../deploy/fog/playbook");
 const LOCK = readFileSync(
@@ -87,7 +88,12 @@ async function decide(first: Machine, second: Machine, variables: object): Promi
   writeFileSync(join(directory.path, "play.json"), JSON.stringify([play]));
   mkdirSync(join(directory.path, "home"));
 
-  const env = { PATH: process.env.PATH, HOME: join(directory.path, "home"), LC_ALL: "C.UTF-8" };
+  const env = {
+    ...ANSIBLE_SETTINGS,
+    PATH: process.env.PATH,
+    HOME: join(directory.path, "home"),
+    LC_ALL: "C.UTF-8",
+  };
   return await new Promise((resolve) => {
     execFile(
       "ansible-playbook",

@@ -6,6 +6,13 @@ import { dirname, join } from "node:path";
 export const FOG_DEPLOY = join(import.meta.dirname, "../../deploy/fog");
 export const hasAnsible = spawnSync("sh", ["-c", "command -v ansible-playbook"]).status === 0;
 
+/** Saves CPU time: the tasks need no collections or other inventory formats, and Ansible would poll its workers every millisecond. */
+export const ANSIBLE_SETTINGS = {
+  ANSIBLE_COLLECTIONS_SCAN_SYS_PATH: "false",
+  ANSIBLE_INVENTORY_ENABLED: "yaml",
+  ANSIBLE_INTERNAL_POLL_INTERVAL: "0.02",
+};
+
 interface RunOptions {
   /** The inventory's variables for all hosts. */
   readonly vars?: object;
@@ -52,6 +59,7 @@ export class PlaybookTasks implements Disposable {
     this.write("inventory.json", JSON.stringify({ all: { hosts, vars: { ...local, ...vars } } }));
     this.write("play.json", JSON.stringify([play]));
     const env = {
+      ...ANSIBLE_SETTINGS,
       PATH: `${this.locate("bin")}:${process.env.PATH}`,
       HOME: this.root,
       LC_ALL: "C.UTF-8",
