@@ -251,6 +251,11 @@ export class WalletState extends OwnedOutputs {
     }
   }
 
+  /** @internal See `AccountSource.isTracked`. */
+  isTracked(index: bigint): boolean {
+    return this.#subaddresses.has(index);
+  }
+
   /** @internal Tracks stored ranges, which can exceed the size limit of `lookAt`. */
   track(ranges: readonly IndexRange[]): void {
     if (ranges.filter((range) => this.#subaddresses.extend(range)).length > 0) this.#claim();

@@ -201,6 +201,10 @@ export class WatchSource implements AccountSource {
     this.outputs.lookAt(subaddresses);
   }
 
+  isTracked(index: bigint): boolean {
+    return this.outputs.isTracked(index);
+  }
+
   storedPieces(): ReturnType<WalletState["storedPieces"]> {
     return this.outputs.storedPieces();
   }

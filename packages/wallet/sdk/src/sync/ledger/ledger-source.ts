@@ -340,6 +340,10 @@ export class LedgerSource implements AccountSource {
     if (this.outputs.revision !== revision) this.#startChecks();
   }
 
+  isTracked(index: bigint): boolean {
+    return this.outputs.isTracked(index);
+  }
+
   storedPieces(): readonly ContentPiece[] {
     return this.outputs.storedPieces();
   }
