@@ -12,7 +12,7 @@ export interface PaymentRequestOptions {
   readonly tokenId?: bigint;
   /** A note that is shown to the payer. */
   readonly note?: string;
-  /** The subaddress that receives the payment. Defaults to the account's default subaddress. */
+  /** The subaddress that receives the payment, which the wallet must track. Defaults to the account's default subaddress. */
   readonly subaddress?: bigint;
   /**
    * An unsigned 64-bit id, which the payer includes in the payment's memo. Defaults to a random id. With 0, the request

@@ -61,6 +61,7 @@ export interface OpenWalletOptions {
   readonly log?: ((entry: WalletLogEntry) => void) | undefined;
   /**
    * The subaddresses to track in addition to the default one, as indexes or as ranges `{ from, to }` that exclude `to`.
+   * Pass every index that you hand out, on every start, so that a restored wallet finds its payments.
    * Over Fog, a range can have at most 1,000 indexes. Otherwise, a range of 100,000 costs about two seconds of CPU
    * time, once, when an output matches none of the standard subaddresses.
    */
@@ -76,7 +77,8 @@ export interface OpenWalletOptions {
   readonly scansInBackground?: boolean | undefined;
   /**
    * The number of consecutive subaddresses to track automatically, from index 0 and after each subaddress that has
-   * received a payment. Defaults to 100. Over Fog, it defaults to 0 and can be at most 1,000.
+   * received a payment. Handing out an address does not extend it. Defaults to 100. Over Fog, it defaults to 0 and can
+   * be at most 1,000.
    */
   readonly gapLimit?: bigint;
   /**

@@ -11,7 +11,7 @@ import { OpenWallet } from "./opened-wallet.ts";
 import type { OpenedWalletOptions } from "./wallet-core.ts";
 
 export interface RestoreOptions
-  extends Omit<OpenedWalletOptions, "access" | "source" | "foundLog" | "damaged">,
+  extends Omit<OpenedWalletOptions, "access" | "source" | "foundLog" | "issued" | "damaged">,
     Omit<SourceOptions, "stored" | "issued"> {
   readonly access: FogAccess | LedgerAccess;
   /** The kinds of records that were found damaged. Restoring adds to this set. */
@@ -40,10 +40,11 @@ export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet
   const stored = options.rescan
     ? undefined
     : (own ?? (isOverFog ? await readFormerFogState(records) : undefined));
-  const source = await openStored({ ...options, issued: { overFog, overLedger } }, stored);
+  const issued = { overFog, overLedger };
+  const source = await openStored({ ...options, issued }, stored);
   const foundLog = source.found && new FoundOutputLog(records, source.found);
   await (options.rescan ? foundLog?.discard() : foundLog?.restore());
-  const wallet = new OpenWallet({ ...options, source, foundLog });
+  const wallet = new OpenWallet({ ...options, source, foundLog, issued });
   await wallet.resume();
   return wallet;
 }

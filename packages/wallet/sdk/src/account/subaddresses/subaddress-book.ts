@@ -20,7 +20,7 @@ export const GAP_LIMIT: bigint = SCANNED_SUBADDRESSES;
 /** The maximum size of one range. Each subaddress takes a few hundred bytes, and about 20 microseconds to derive. */
 const MAX_RANGE_SIZE = 10_000_000n;
 
-const INDEX_LIMIT = 1n << 64n;
+export const INDEX_LIMIT: bigint = 1n << 64n;
 
 /** The number of keys derived in one batch. */
 const BATCH_SIZE = 1024n;
