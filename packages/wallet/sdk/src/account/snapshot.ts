@@ -56,6 +56,8 @@ interface SnapshotOptions {
   readonly heights: ServiceHeights;
   /** The outputs that are available for new payments. */
   readonly spendable: ReadonlySet<WalletTxOut>;
+  /** Throws if the app must choose whether to trust Fog before it calls this method. */
+  readonly requireTrustChoice: ((method: string) => void) | undefined;
 }
 
 /** An immutable view of an account's funds at one block. Get one from `wallet.sync()` or `wallet.snapshot`. */
@@ -193,6 +195,7 @@ export class Snapshot {
    * The payer chooses that id, so check each entry's token, amount and `subaddressIndex` against the request.
    *
    * @returns The entries for each request id. A request without payments has no key.
+   * @throws `TypeError` in Node.js if the wallet syncs through Fog, unless it was opened with `verifyBlocks: false`.
    * @throws `HistoryPaged` if the wallet was opened with `history: "paged"`.
    * @example
    * ```ts
@@ -210,6 +213,7 @@ export class Snapshot {
    * ```
    */
   paidRequests(): ReadonlyMap<bigint, readonly RequestPayment[]> {
+    this.#options.requireTrustChoice?.("paidRequests");
     return groupPaidRequests([...this.outputs, ...this.unverified]);
   }
 
@@ -261,6 +265,7 @@ export function takeSnapshot(
   source: AccountSource,
   isReserved: (output: WalletTxOut) => boolean,
   consensusHeight = 0n,
+  requireTrustChoice?: SnapshotOptions["requireTrustChoice"],
 ): Snapshot {
   const { blockCount, coverage, revision, tokenIds } = source.outputs;
   // A view-only wallet cannot detect the claim of a gift with a hashed key, so it excludes all gifts from its funds.
@@ -284,6 +289,7 @@ export function takeSnapshot(
       outputs ??= selectFunds(readOutputs());
       return outputs;
     },
+    requireTrustChoice,
     isPaged: source.outputs.history.isPaged,
     unspent: selectFunds(source.outputs.unspent()),
     spendable: new Set(source.outputs.spendable().filter((output) => !isReserved(output))),

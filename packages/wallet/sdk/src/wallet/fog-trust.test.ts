@@ -18,6 +18,7 @@ const account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog
 network.fund(account.defaultSubaddress, [5n]);
 
 const READS: Readonly<Record<string, (wallet: OpenWallet) => Promise<unknown>>> = {
+  paidRequests: async (wallet) => wallet.snapshot.paidRequests(),
   receivedOutputs: (wallet) => Array.fromAsync(wallet.receivedOutputs()),
   verifyReceipt: (wallet) => wallet.verifyReceipt("not a receipt"),
 };
@@ -43,6 +44,12 @@ describe.each(Object.entries(READS))("%s", (name, read) => {
   });
 });
 
+test("an earlier snapshot needs the same choice", async () => {
+  await using wallet = await openWallet({ account, network: network.fog });
+  const earlier = (await wallet.sync()).at(0n);
+  expect(() => earlier.paidRequests()).toThrow(REMEDY);
+});
+
 test("a worker in Node.js needs the same choice", async () => {
   const { port1, port2 } = new MessageChannel();
   serveWallets({ account, network: network.fog, store: memoryStore() }, port2);
@@ -52,6 +59,7 @@ test("a worker in Node.js needs the same choice", async () => {
 
   await using wallet = await openInWorker(options);
   await expect(wallet.verifyReceipt("not a receipt")).rejects.toThrow(REMEDY);
+  await expect(wallet.snapshot.paidRequests()).rejects.toThrow(REMEDY);
 
   await using trusting = await openInWorker({ ...options, verifyBlocks: false });
   expect(await trusting.verifyReceipt("not a receipt")).toEqual(INVALID);

@@ -28,6 +28,7 @@ describe.each(["a ledger", "Fog"])("a paged wallet over %s", (over) => {
         network,
         store,
         gapLimit: 0n,
+        verifyBlocks: false,
         history: "paged",
         historyChunkSize: 1,
         ...options,
