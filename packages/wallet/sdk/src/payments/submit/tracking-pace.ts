@@ -3,6 +3,7 @@
  * they poll, less often as they age. They never hold a request themselves, and all of them share each sync.
  */
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
+import { findFetchedCount } from "../../account/account-source.ts";
 import type { BlockWatcher } from "../../network/block-watcher.ts";
 import type { AccountSync } from "../../sync/account-sync.ts";
 
@@ -56,9 +57,10 @@ export class TrackingPace {
 
   get #intervalMs(): number {
     const { sync, clock, blocks } = this.#options;
-    const { pollInterval, outputs } = sync.source;
-    const isAnnounced = blocks !== undefined && blocks.announced > outputs.blockCount;
-    if (isAnnounced && blocks.findContents(outputs.blockCount) === undefined) return pollInterval;
+    const { pollInterval } = sync.source;
+    const blockCount = findFetchedCount(sync.source);
+    const isAnnounced = blocks !== undefined && blocks.announced > blockCount;
+    if (isAnnounced && blocks.findContents(blockCount) === undefined) return pollInterval;
     // The scheduler follows blocks that have contents. Polls would stop at the one with the payment, and show it to Fog.
     if (blocks?.isFollowing) return Number.POSITIVE_INFINITY;
     const longestMs = MAX_SLOWDOWN * pollInterval;
