@@ -1,6 +1,7 @@
 /** A wallet with verified blocks reports the quorum's height, or fails. Its archives run on a virtual clock. */
 import { AccountKey } from "@mobilecoin-ts/account";
 import { memoryStore, type OpenWallet, openWallet, type WalletEvent } from "@mobilecoin-ts/sdk";
+import { openStatement } from "@mobilecoin-ts/sdk/internal";
 import { VirtualClock } from "@mobilecoin-ts/service/internal/virtual-clock";
 import { expect, onTestFinished, test } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
@@ -280,6 +281,49 @@ test("while events run, a read includes the blocks that were added during a long
   await clock.sleep(100);
   await wallet.balance();
   expect(state.requests).toBe(requests);
+});
+
+test("a stream does not wait for its next poll if blocks were added during a long sync", async () => {
+  const { clock, state, open, deposit, delay } = await setUp();
+  state.archive = delay(3_000);
+  const wallet = await open();
+  for await (const event of wallet.events({ pollInterval: FOREVER_MS })) {
+    if (event.type !== "snapshot") continue;
+    if (event.snapshot.blockCount === 0n) deposit(1n);
+    if (event.snapshot.blockCount === 44n) break;
+  }
+  expect(clock.now()).toBeLessThan(FOREVER_MS);
+});
+
+test("the quorum's height never comes from a poll that started before the call", async () => {
+  const { clock, network, stranger } = await setUp();
+  const respondLate = <T>(request: () => Promise<T>) => request().finally(() => clock.sleep(300));
+  const verified = connectVerified(network, network.fog, { clock, call: respondLate });
+  const earlier = verified.readQuorumHeights();
+  await clock.sleep(100);
+  network.fund(stranger, [1n]);
+  const heights = await Promise.all([earlier, verified.readQuorumHeights()]);
+  expect(heights.map(({ blockCount }) => blockCount)).toEqual([43n, 44n]);
+});
+
+test("the history's wait can be aborted, and a statement of synced blocks does not wait", async () => {
+  const { clock, network, state, open, deposit } = await setUp();
+  const wallet = await open();
+  await wallet.sync();
+  deposit(1n);
+  state.archive = () => true;
+  const stop = new AbortController();
+  void clock.sleep(2_000).then(() => stop.abort(new Error("stopped")));
+  await expect(wallet.history({ signal: stop.signal })).rejects.toThrow("stopped");
+
+  const { pages } = await openStatement(wallet, { network, readComments: async () => [] });
+  expect((await Array.fromAsync(pages)).flat()).toHaveLength(2);
+});
+
+test("without verified blocks, the history does not sync", async () => {
+  const { network, account } = await setUp();
+  await using wallet = await openWallet({ account, network, store: memoryStore() });
+  expect((await wallet.history()).entries).toEqual([]);
 });
 
 test("between a stream's syncs, a read catches up with the lag that a payment has noticed", async () => {
