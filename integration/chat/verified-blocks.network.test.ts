@@ -125,6 +125,21 @@ test("a wallet whose archives lack the blocks or are down fails instead of using
     expect(log).toHaveBeenCalledWith(expect.objectContaining({ service: "archive", method: "GET", result }));
 });
 
+test("closing a wallet during a sync does not blame the archive", async () => {
+  const archives = network.archives?.map((url) => `${url}missing/`) ?? [];
+  const requested = Promise.withResolvers<void>();
+  const wallet = await openWallet({
+    account: generateMnemonic(),
+    network: { ...network, archives },
+    verifyBlocks: true,
+    log: (entry) => void (entry.type === "request" && entry.service === "archive" && requested.resolve()),
+  });
+  const failure = expect(wallet.sync()).rejects.toMatchObject({ code: "ServiceUnavailable" });
+  await requested.promise;
+  await wallet.close();
+  await failure;
+});
+
 test("a wallet that cannot verify blocks does not open", async () => {
   const options = { account: AccountKey.random(), store: memoryStore(), verifyBlocks: true };
   await using connection = connectNetwork(network);

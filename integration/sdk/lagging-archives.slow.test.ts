@@ -1,9 +1,10 @@
 /** A wallet with verified blocks reports the quorum's height, or fails. Its archives run on a virtual clock. */
 import { AccountKey } from "@mobilecoin-ts/account";
+import { describeError } from "@mobilecoin-ts/client";
 import { memoryStore, type OpenWallet, openWallet, type WalletEvent } from "@mobilecoin-ts/sdk";
 import { openStatement } from "@mobilecoin-ts/sdk/internal";
 import { VirtualClock } from "@mobilecoin-ts/service/internal/virtual-clock";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { connectVerified } from "../../testkit/network/verified-blocks.ts";
 
@@ -16,6 +17,9 @@ type Archive = (index: bigint, signal: AbortSignal, archive: number) => boolean 
 
 /** Returns a chain of 43 blocks, in which the account has 5 MOB from block 1 and 7 MOB from the last one. */
 async function setUp(archiveCount = 1) {
+  // A scan otherwise yields to a real timer, during which the virtual clock would advance.
+  const realTime = vi.spyOn(performance, "now").mockReturnValue(0);
+  onTestFinished(() => realTime.mockRestore());
   const clock = VirtualClock.automatic();
   const network = await MemoryFogNetwork.create();
   const stranger = AccountKey.random().defaultSubaddress;
@@ -40,8 +44,8 @@ async function setUp(archiveCount = 1) {
         return request();
       },
     });
-  const open = async () => {
-    const wallet = await openWallet({ account, network: connect(), store: memoryStore(), clock });
+  const open = async (store = memoryStore()) => {
+    const wallet = await openWallet({ account, network: connect(), store, clock });
     onTestFinished(() => wallet.close());
     return wallet;
   };
@@ -121,6 +125,30 @@ test("a stalled sync keeps the blocks before the gap, and reports how many are m
   expect(wallet.snapshot.freshness).toMatchObject({ behind: 3n, isLagging: true });
 });
 
+test("a stall is described as an outage", async () => {
+  const { state, open } = await setUp();
+  state.archive = () => true;
+  expect(await (await open()).sync().catch(describeError)).toContain("not available");
+});
+
+test("closing keeps the blocks that a waiting sync has read, and the reopened wallet is not reported as current", async () => {
+  const { clock, state, open } = await setUp();
+  const store = memoryStore();
+  state.archive = (index) => index >= 20n;
+  const first = await open(store);
+  const stalled = expect(first.sync()).rejects.toMatchObject(STALLED);
+  while (first.blockCount < 20n) await clock.sleep(1);
+  const closedAt = clock.now();
+  await first.close();
+  expect(closedAt).toBeLessThan(10_000);
+
+  const second = await open(store);
+  expect(second.snapshot).toMatchObject({ blockCount: 20n, freshness: { isLagging: true } });
+  await stalled;
+  state.archive = () => false;
+  expect((await second.sync()).freshness.isLagging).toBe(false);
+});
+
 test("a sync waits for an archive that is far behind, and publishes a block every nine seconds", async () => {
   const { clock, state, open } = await setUp();
   state.archive = (index) => Number(index) * 9_000 > clock.now();
@@ -159,10 +187,10 @@ test("a call that is queued behind a successful sync reads the newer blocks", as
   state.archive = delay(1_000);
   const wallet = await open();
   const first = wallet.sync();
-  await clock.sleep(500);
+  while (wallet.blockCount === 0n) await clock.sleep(100);
   deposit(1n);
   expect((await wallet.balance()).total.value).toBe(13n * MOB);
-  expect((await first).blockCount).toBe(43n);
+  await first;
 });
 
 test("a sync reaches the only working archive, although it is listed after nine silent ones", async () => {

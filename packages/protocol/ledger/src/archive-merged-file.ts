@@ -25,8 +25,9 @@ export interface MergedFiles {
    * Starts downloading the largest merged file that starts at a block, if there is one.
    *
    * @param maxBlocks The preferred size limit. A larger file is used only if there is no other.
+   * @param onResponse Called whenever the archive responds that it has or lacks a file.
    */
-  open(index: bigint, signal: AbortSignal, maxBlocks?: number): Promise<void>;
+  open(index: bigint, signal: AbortSignal, maxBlocks?: number, onResponse?: () => void): Promise<void>;
   /** Returns whether an open merged file can still provide a block. */
   covers(index: bigint): boolean;
   /** @internal Returns the open merged file that covers a block. */

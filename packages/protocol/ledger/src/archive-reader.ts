@@ -56,7 +56,7 @@ export class ArchiveReader {
 
   readonly mergedFiles: MergedFiles = {
     canStartAt: (index) => this.#mergeBuckets.some((size) => index % size === 0n),
-    open: (index, signal, maxBlocks) => this.#search(index, signal, maxBlocks),
+    open: (...request) => this.#search(...request),
     listSizes: (index) => this.#listSizes(index),
     prefetch: (index, size, allowance, signal) => this.#prefetch(index, size, allowance, signal),
     covers: (index) => this.#findMerged(index) !== undefined,
@@ -200,7 +200,7 @@ export class ArchiveReader {
     signal: AbortSignal,
   ): Promise<MergedFile | undefined> {
     const sizes = this.#listSizes(index).filter((other) => other <= size);
-    const file = await this.#openMerged(index, sizes, signal, allowance);
+    const file = await this.#openMerged(index, sizes, signal, { allowance });
     if (signal.aborted) file?.cancel();
     this.#prefetched = this.#prefetched.filter(({ isExhausted }) => !isExhausted);
     if (file !== undefined) this.#prefetched.push(file);
@@ -215,6 +215,7 @@ export class ArchiveReader {
     index: bigint,
     signal: AbortSignal | undefined,
     maxBlocks = Number.POSITIVE_INFINITY,
+    onResponse?: () => void,
   ): Promise<void> {
     const sizes = this.#listSizes(index);
     const [largest] = sizes;
@@ -226,7 +227,7 @@ export class ArchiveReader {
       ...sizes.filter((size) => size <= maxBlocks),
       ...sizes.filter((size) => size > maxBlocks).reverse(),
     ];
-    const done = this.#openMerged(index, order, signal).then((file) => {
+    const done = this.#openMerged(index, order, signal, { onResponse }).then((file) => {
       if (file !== undefined) this.#merged = [...this.#merged, file].slice(-MAX_MERGED_FILES);
     });
     const search = { from: index, end: index + largest, done };
@@ -239,7 +240,10 @@ export class ArchiveReader {
     index: bigint,
     sizes: readonly bigint[],
     signal: AbortSignal | undefined,
-    allowance?: number,
+    {
+      allowance,
+      onResponse,
+    }: { readonly allowance?: number; readonly onResponse?: (() => void) | undefined },
   ): Promise<MergedFile | undefined> {
     const stop = new AbortController();
     const stopped = signal === undefined ? stop.signal : AbortSignal.any([signal, stop.signal]);
@@ -251,13 +255,16 @@ export class ArchiveReader {
       const url = archiveFileAddress(this.#archive, mergedArchivePath(size, index));
       try {
         const parts = await this.#open(url, stopped);
+        onResponse?.();
         if (parts === undefined) continue;
         return new MergedFile(index, size, parts, stop, recordResult, allowance);
       } catch (error) {
         // An object store that forbids listing reports a missing file as "access denied".
-        if (isDenied(error)) continue;
-        recordResult(false);
-        return undefined;
+        if (!isDenied(error)) {
+          recordResult(false);
+          return undefined;
+        }
+        onResponse?.();
       }
     }
     // A file that is missing during a prefetch may be published before it is needed.

@@ -1,6 +1,7 @@
 import { sleep, systemClock } from "@mobilecoin-ts/runtime";
 import { f, message } from "@mobilecoin-ts/wire";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { ArchiveFetcher } from "./archive-fetcher.ts";
 import { MergedFile, type MergedFiles } from "./archive-merged-file.ts";
 import { ArchiveRotation } from "./archive-rotation.ts";
 
@@ -58,4 +59,15 @@ test("an archive that is ranked last gets another chance, after a time that grow
   isUsedAt(4_000);
   rotation.failed(a);
   expect(isUsedAt(4_015), "after an hour without faults").toBe(true);
+});
+
+test.for([
+  ["lacks each merged file", async () => undefined, 3],
+  ["does not respond", () => Promise.reject(new Error("no data received")), 0],
+] as const)("if an archive %s, only its responses count as progress", async ([, openFile, count]) => {
+  const { mergedFiles } = new ArchiveFetcher({ urls: ["https://archive.test/"], openFile });
+  const rotation = new ArchiveRotation([{ name: "archive", mergedFiles: mergedFiles[0] }], systemClock);
+  const onProgress = vi.fn();
+  expect(await rotation.takeMerged(0n, 1, new AbortController().signal, onProgress)).toBeUndefined();
+  expect(onProgress).toHaveBeenCalledTimes(count);
 });

@@ -268,14 +268,13 @@ export class ArchiveRotation<
     const silent = new Set(entries.keys());
     const probe: RaceRequest<Archive, true> = async (archive, request) => {
       const startedAt = this.#clock.now();
-      const isOpen = await this.#probe(entries.get(archive)!, index, request);
+      const isOpen = await this.#probe(entries.get(archive)!, index, request, onProgress);
       if (request.aborted) {
         if (this.#clock.now() - startedAt >= SECOND_REQUEST_MS)
           entries.get(archive)!.missedAt = this.#clock.now();
         return undefined;
       }
       silent.delete(archive);
-      onProgress?.();
       return isOpen || undefined;
     };
     const isOpen = await this.race([...entries.keys()], signal, probe, true);
@@ -286,12 +285,17 @@ export class ArchiveRotation<
   }
 
   /** Opens an archive's merged file that starts at a block, and returns whether it has one. */
-  async #probe(entry: Standing<Archive>, index: bigint, signal: AbortSignal | undefined): Promise<boolean> {
+  async #probe(
+    entry: Standing<Archive>,
+    index: bigint,
+    signal: AbortSignal | undefined,
+    onResponse?: () => void,
+  ): Promise<boolean> {
     const files = entry.archive.mergedFiles;
     try {
       await withTimeLimit(this.#clock, PROBE_LIMIT_MS, signal, "the request timed out", async (limited) => {
         if (files !== undefined)
-          await abortable(files.open(index, limited, this.#prefetcher.maxBlocks), limited);
+          await abortable(files.open(index, limited, this.#prefetcher.maxBlocks, onResponse), limited);
       });
     } catch {
       if (signal?.aborted) return false;

@@ -58,6 +58,8 @@ interface VerifiedBlock {
   readonly keyImages: readonly Uint8Array[];
   /** The archives' timestamp in Unix seconds, or the local time if that is earlier. */
   readonly signedAt: bigint | undefined;
+  /** Whether the next block may need another download. */
+  readonly endsRun: boolean;
 }
 
 interface Sources {
@@ -98,6 +100,7 @@ export class VerifiedChain {
       this.#pollStall = undefined;
       return this.#heights;
     } catch (error) {
+      this.#options.signal.throwIfAborted();
       this.#pollStall = { cause: "noQuorum", reason: reasonOf(error) };
       throw error;
     }
@@ -107,6 +110,7 @@ export class VerifiedChain {
    * Yields all blocks from `from` to `to - 1`, and waits for the missing ones as long as an archive makes progress.
    *
    * @throws LedgerSyncError `NoSafeBlocks`, or `NoTransactionData` after ten seconds without progress.
+   * @throws The reason of the chain's signal, if it aborts.
    */
   async *blocks(from: bigint, to: bigint): AsyncGenerator<VerifiedBlock> {
     const { contents, times } = to - from < MIN_MERGED_BLOCKS ? this.#singleFiles : this.#openSources({});
@@ -126,7 +130,8 @@ export class VerifiedChain {
             const time = results.find((result) => result.index === index)?.found?.signedAt;
             earlier = time ?? earlier;
             if (this.#failedRead?.index === index) this.#failedRead = undefined;
-            yield this.#decode(prepared, headers.take(index++).cumulativeTxOutCount, time);
+            const block = this.#decode(prepared, headers.take(index++).cumulativeTxOutCount, time);
+            yield { ...block, endsRun: prepared === run.at(-1) };
           }
           // Blocks from a merged file arrive without any I/O, so let timers and requests run.
           if (run.length > 1) await setImmediate();
@@ -137,6 +142,7 @@ export class VerifiedChain {
         throw new LedgerSyncError("sync", "NoTransactionData", text, { data: { blockIndex: index } });
       }
     } catch (error) {
+      this.#options.signal.throwIfAborted();
       const lacksHeaders = error instanceof LedgerSyncError && error.code === "NoSafeBlocks";
       const cause = lacksHeaders ? "noAgreement" : "archivesUnreadable";
       const stall = { cause, reason: reasonOf(error), blockIndex: index } as const;
@@ -246,7 +252,11 @@ export class VerifiedChain {
     return readable;
   }
 
-  #decode({ index, rows }: PreparedBlock, cumulativeTxOutCount: bigint, claimed?: bigint): VerifiedBlock {
+  #decode(
+    { index, rows }: PreparedBlock,
+    cumulativeTxOutCount: bigint,
+    claimed?: bigint,
+  ): Omit<VerifiedBlock, "endsRun"> {
     const { outputs, keyImages } = blockRowsCodec.decode(rows);
     const now = BigInt(Date.now()) / 1000n;
     return {

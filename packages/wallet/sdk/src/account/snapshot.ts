@@ -20,7 +20,10 @@ export interface Freshness extends ServiceHeights {
    * reported. That includes the consensus nodes. Over Fog or a local ledger, their response can arrive after the sync.
    */
   readonly behind: bigint;
-  /** Whether `behind` is more than two blocks, so that recent payments may be missing. */
+  /**
+   * Whether `behind` is more than two blocks, so that recent payments may be missing. With verified blocks, it is also true
+   * until the nodes have responded, because a stored scan may be unfinished.
+   */
   readonly isLagging: boolean;
   /** The kind of `Snapshot.coverage`. With `fogOnly`, the account may have more funds even if `behind` is 0. */
   readonly coverage: Coverage["kind"];
@@ -54,6 +57,8 @@ interface SnapshotOptions {
   readonly tokenIds: readonly bigint[];
   readonly unverified: readonly UnverifiedTxOut[];
   readonly heights: ServiceHeights;
+  /** Whether the wallet has yet to learn the quorum's height. */
+  readonly awaitsQuorum: boolean;
   /** The outputs that are available for new payments. */
   readonly spendable: ReadonlySet<WalletTxOut>;
   /** Throws if the app must choose whether to trust Fog before it calls this method. */
@@ -93,7 +98,8 @@ export class Snapshot {
     this.untrackedSubaddresses = options.untrackedSubaddresses;
     this.unverified = unverified;
     const behind = heights.known > blockCount ? heights.known - blockCount : 0n;
-    this.freshness = { ...heights, behind, isLagging: behind > LAG_LIMIT, coverage: coverage.kind };
+    const isLagging = behind > LAG_LIMIT || options.awaitsQuorum;
+    this.freshness = { ...heights, behind, isLagging, coverage: coverage.kind };
     this.balances = balancesOf(sharesOf(unspent, options), options.tokenIds);
   }
 
@@ -289,6 +295,7 @@ export function takeSnapshot(
       outputs ??= selectFunds(readOutputs());
       return outputs;
     },
+    awaitsQuorum: source.followsQuorum === true && source.heights.known === 0n,
     requireTrustChoice,
     isPaged: source.outputs.history.isPaged,
     unspent: selectFunds(source.outputs.unspent()),

@@ -259,7 +259,8 @@ function describeData(error: SdkError): string | undefined {
       return data.isCancelRequested ? "This payment was stopped by a request to cancel it." : undefined;
     case "FogUnavailable":
     case "NodeUnavailable":
-      return data.blocksBehind === undefined ? undefined : CATCHING_UP;
+      // If a failed download has caused the lag, the wallet is not catching up.
+      return data.blocksBehind === undefined || error.cause !== undefined ? undefined : CATCHING_UP;
     case "OutcomeUnknown":
       return isNonPaying(error)
         ? "This action was interrupted. Check whether it has taken effect."

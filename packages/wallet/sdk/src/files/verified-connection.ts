@@ -7,6 +7,7 @@ import { NetworkConnection } from "../connect/connect-network.ts";
 import type { ConnectOptions } from "../connect/connect-options.ts";
 import { NetworkServices } from "../connect/network-services.ts";
 import { RequestLog } from "../connect/request-log.ts";
+import { closedError } from "../connect/service-error.ts";
 import type { Network } from "../network/network.ts";
 import { VerifiedAccess } from "../network/verified-access.ts";
 import type { ScanThreads } from "../scan/thread-checker.ts";
@@ -83,7 +84,7 @@ export function connectVerifiedBlocks(
     access: new VerifiedAccess({ chain, nodes: connection, fog: connection, scanThreads }),
     findStall: () => chain.stall,
     async [Symbol.asyncDispose]() {
-      stop.abort();
+      stop.abort(closedError(name));
       headers.close();
       await connection.close();
     },

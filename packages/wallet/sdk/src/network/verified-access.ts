@@ -274,6 +274,8 @@ function computeFingerprint(key: Uint8Array): number {
 }
 
 function throwUnavailable(cause: unknown): never {
+  // A closed connection is not an outage.
+  if (cause instanceof SdkError && cause.is("ServiceUnavailable")) throw cause;
   const message = `verified blocks are unavailable: ${reasonOf(cause)}`;
   throw new SdkError("NodeUnavailable", message, { retryable: true, cause });
 }

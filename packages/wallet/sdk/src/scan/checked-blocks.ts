@@ -27,7 +27,7 @@ export async function* checkedBlocks(
     }
   }
 
-  for await (const batch of batchesOf(readUntilFailure(), checker.batchSize)) {
+  for await (const batch of batchesOf(readUntilFailure(), checker)) {
     const checked = checkBatch(batch, checker);
     // Prevent an unhandled rejection if the batch fails before it is awaited.
     checked.catch(() => {});
@@ -40,14 +40,16 @@ export async function* checkedBlocks(
 
 async function* batchesOf(
   blocks: AsyncIterable<ScannedBlock>,
-  batchSize: number,
+  { batchSize, batchesAhead }: OutputChecker,
 ): AsyncGenerator<readonly ScannedBlock[]> {
   let batch: ScannedBlock[] = [];
   let outputs = 0;
   for await (const block of blocks) {
     batch.push(block);
     outputs += Math.max(1, outputCountOf(block));
-    if (outputs < batchSize) continue;
+    // A checker that reads ahead would hold a short batch back anyway.
+    const isWaiting = block.endsRun === true && batchesAhead === 1;
+    if (outputs < batchSize && !isWaiting) continue;
     yield batch;
     batch = [];
     outputs = 0;

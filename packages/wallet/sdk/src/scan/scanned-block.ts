@@ -37,6 +37,8 @@ export interface ScannedBlock {
   readonly keyImages: readonly Uint8Array[];
   /** The time at which the block was signed, in Unix seconds, if known. */
   readonly signedAt: bigint | undefined;
+  /** @internal Whether the source may take long to supply the next block, so that a scan should not wait to fill its batch. */
+  readonly endsRun?: boolean;
 }
 
 /** The outputs of one block. */
