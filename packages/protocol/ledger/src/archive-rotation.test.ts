@@ -62,7 +62,7 @@ test("an archive that is ranked last gets another chance, after a time that grow
 });
 
 test.for([
-  ["lacks each merged file", async () => undefined, 3],
+  ["lacks each merged file", () => Promise.resolve(undefined), 3],
   ["does not respond", () => Promise.reject(new Error("no data received")), 0],
 ] as const)("if an archive %s, only its responses count as progress", async ([, openFile, count]) => {
   const { mergedFiles } = new ArchiveFetcher({ urls: ["https://archive.test/"], openFile });
