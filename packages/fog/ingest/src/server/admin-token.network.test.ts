@@ -1,4 +1,5 @@
 import { Code, ConnectError } from "@connectrpc/connect";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AccountIngestAPI } from "@mobilecoin-ts/wire/gen/ingest_pb";
@@ -36,10 +37,36 @@ test("without the token, both ports accept only calls that change nothing", asyn
     "GetMissedBlockRanges",
     "GetIngressKeyRecords",
   ]);
-  expect(await listOpenMethods(peerUri, AccountIngestPeerAPI)).toEqual(["GetStatus", "GetIngressPrivateKey"]);
+  expect(await listOpenMethods(peerUri, AccountIngestPeerAPI)).toEqual(["GetStatus"]);
 
   using stranger = new IngestClient(clientUri, { retrySeconds: 3_600 });
   await expect(stranger.retire()).rejects.toThrow("set MC_ADMIN_TOKEN");
+});
+
+test.each([
+  [undefined, false],
+  ["the-token-of-another-cluster", false],
+  [adminToken, true],
+])("a server with the token %s can copy the ingress key: %s", async (own, canCopy) => {
+  await using cluster = await TestCluster.create();
+  await using member = await cluster.start("member", { adminToken });
+  await using other = await cluster.start("other", { adminToken: own });
+  await member.client.activate();
+  const copying = other.client.syncKeysFromRemote(member.server.peerUri.href);
+  await (canCopy ? copying : expect(copying).rejects.toThrow("the admin token is missing or wrong"));
+  expect(equalBytes(other.server.ingressPublicKey, member.server.ingressPublicKey)).toBe(canCopy);
+});
+
+test("a server that cannot unseal its key recovers it from a peer with the token", async () => {
+  await using cluster = await TestCluster.create();
+  const one = await cluster.start("one", { adminToken });
+  await using two = await cluster.start("two", { adminToken });
+  await one.client.setPeers([one.server.peerUri.href, two.server.peerUri.href]);
+  await one.client.activate();
+  const key = one.server.ingressPublicKey;
+  await one[Symbol.asyncDispose]();
+  await using updated = await cluster.start("one", { adminToken, enclave: cluster.site("new microcode") });
+  expect(updated.server.ingressPublicKey).toEqual(key);
 });
 
 test("the operator port rejects a status call with a wrong token", async () => {

@@ -86,6 +86,11 @@ export class Backups {
     }, uris);
   }
 
+  /** Returns a connection to a peer, which sends this server's admin token. */
+  connect(uri: ServiceUri): IngestPeer {
+    return new IngestPeer(uri, this.#options.enclave.calls, this.#options.adminToken);
+  }
+
   /**
    * Checks that this server's key can be replaced, because it is not outstanding or one of `peers` also holds it.
    *
@@ -96,7 +101,7 @@ export class Backups {
     const key = enclave.keys.ingressPublicKey;
     if (state.outstandingKeys?.has(bytesToHex(key)) === false) return;
     for (const uri of peers) {
-      using peer = new IngestPeer(uri, enclave.calls);
+      using peer = this.connect(uri);
       // An unreachable peer does not count as a backup.
       const summary = await peer.status().catch(() => undefined);
       if (summary !== undefined && hasKey(summary, key)) return;
@@ -125,8 +130,7 @@ export class Backups {
     uris: readonly ServiceUri[] = this.#options.state.peers.others,
   ): Promise<T> {
     using connections = new DisposableStack();
-    const { enclave, adminToken } = this.#options;
-    return await work(uris.map((uri) => connections.use(new IngestPeer(uri, enclave.calls, adminToken))));
+    return await work(uris.map((uri) => connections.use(this.connect(uri))));
   }
 
   /**

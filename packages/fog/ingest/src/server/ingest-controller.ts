@@ -10,7 +10,6 @@ import { wasPublished } from "../procedures/keys.ts";
 import type { Backups } from "./backups.ts";
 import type { ChainCheck } from "./chain-check.ts";
 import type { TrustedHalf } from "./enclave-handle.ts";
-import { IngestPeer } from "./ingest-peer.ts";
 import { syncKeyRecords } from "./key-records.ts";
 import type { Claim, LeaseKeeper } from "./lease-keeper.ts";
 import type { ReportPublisher } from "./report-publisher.ts";
@@ -351,7 +350,7 @@ export class IngestController {
       await syncKeyRecords(this.#options);
       await backups.requireReplaceableKey([uri, ...state.peers.others]);
       await enclave.refreshEvidence();
-      using peer = new IngestPeer(uri, enclave.calls);
+      using peer = backups.connect(uri);
       await peer.takeIngressKey((message) => enclave.installIngressKey(message));
     });
     await state.save();

@@ -29,8 +29,8 @@ export class IngestPeer implements Disposable {
   readonly #transport: GrpcTransport;
   readonly #client: Client<typeof AccountIngestPeerAPI>;
 
-  /** @param adminToken The token for `setPeers` and `sendIngressKey`. */
-  constructor(uri: ServiceUri, enclave: PeerCalls, adminToken?: string) {
+  /** @param adminToken The token for `setPeers` and for copying the ingress key in either direction. */
+  constructor(uri: ServiceUri, enclave: PeerCalls, adminToken: string | undefined) {
     this.uri = uri;
     this.#enclave = enclave;
     this.#transport = adminTransport(uri, adminToken, { timeoutMs: ANSWER_MS });

@@ -21,12 +21,8 @@ export interface PeerServiceOptions {
   readonly logger: Logger;
 }
 
-/** The methods that need no admin token. The ingress key is encrypted for an attested enclave. */
-export const READ_ONLY_PEER_METHODS = [
-  AttestedApi.method.auth,
-  AccountIngestPeerAPI.method.getStatus,
-  AccountIngestPeerAPI.method.getIngressPrivateKey,
-];
+/** The methods that need no admin token. Copying the ingress key needs one, because anyone can run an attested enclave. */
+export const READ_ONLY_PEER_METHODS = [AttestedApi.method.auth, AccountIngestPeerAPI.method.getStatus];
 
 /** Registers `ingest_peer.AccountIngestPeerAPI` and the handshake for calls that transfer keys (06 section 2.7.3). */
 export function addPeerService(router: ConnectRouter, options: PeerServiceOptions): void {

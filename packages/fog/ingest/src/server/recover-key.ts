@@ -17,7 +17,10 @@ import { readPeer } from "./peer-set.ts";
 import type { SavedState, StateFile } from "./state-file.ts";
 
 interface RecoverKeyOptions
-  extends Pick<IngestServerOptions, "localNodeId" | "peers" | "database" | "discardsUnusableKey" | "signal"> {
+  extends Pick<
+    IngestServerOptions,
+    "localNodeId" | "peers" | "adminToken" | "database" | "discardsUnusableKey" | "signal"
+  > {
   readonly enclave: TrustedHalf;
   readonly chain: KeyRecordsOptions["chain"];
   readonly file: StateFile;
@@ -65,14 +68,14 @@ async function isNeeded(key: Uint8Array, options: RecoverKeyOptions): Promise<bo
 
 /** Installs the key from the first peer that supplies it, and returns that peer. */
 async function fetchKey(key: Uint8Array, options: RecoverKeyOptions): Promise<ServiceUri> {
-  const { enclave, file, saved, localNodeId, peers = [], signal } = options;
+  const { enclave, file, saved, localNodeId, peers = [], adminToken, signal } = options;
   const known = [...(saved.summary?.peers ?? []), ...peers].map(readPeer);
   const others = new Map(known.map((uri) => [uri.responderId, uri]));
   others.delete(localNodeId);
   const failures: string[] = [];
   for (const uri of others.values()) {
     signal?.throwIfAborted();
-    using peer = new IngestPeer(uri, enclave.calls);
+    using peer = new IngestPeer(uri, enclave.calls, adminToken);
     try {
       if (hasKey(await peer.status(), key)) {
         await peer.takeIngressKey((message) => enclave.installIngressKey(message));
