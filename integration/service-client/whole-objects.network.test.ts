@@ -102,7 +102,7 @@ describe("the typed client", () => {
       await withdrawals.create(createRequest()),
       await withdrawals.create(createRequest()),
     ];
-    const row = { ...first, reason: "fraud" };
+    const row = { ...first, max_fee: "1" };
     await expect(withdrawals.cancel(row)).rejects.toMatchObject({ name: "TypeError", outcome: "unknown" });
     const options = { signal: undefined, final: true };
     await expect(

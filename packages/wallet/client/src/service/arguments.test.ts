@@ -82,6 +82,7 @@ test.for([
   [withdrawals.create, { ...payment, amount: 5n }, "got a bigint"],
   [withdrawals.create, { ...payment, status: "new" }, "`status`"],
   [withdrawals.create, { ...payment, input_txo_ids: "a" }, "expected input_txo_ids to be an array"],
+  [withdrawals.get, { ...payment, payee_count: "1" }, "`payee_count`"],
   [withdrawals.sweep, { ...sweep, dry_run: "false" }, "expected dry_run to be true or false"],
   [invoices.list, { state: ["paid"] }, "expected state to be a string"],
   [invoices.list, { expires_from: new Date(0) }, "expected expires_from to be a bigint"],
@@ -91,6 +92,47 @@ test.for([
   await expect(call(method, params)).rejects.toMatchObject(error);
   expect(sent).toEqual([]);
 });
+
+const LATER = { payee_count: "1", risk: { score: 2 } };
+const log = { ...id, id: "l", output_txos: [], ...LATER };
+const deposit = {
+  ...account,
+  txo_id: "t",
+  public_key: "00",
+  amount: { value: "1", token_id: "0", ...LATER },
+  ...LATER,
+};
+
+test.for([
+  [withdrawals.cancel, { ...log, final: true }],
+  [withdrawals.cancel, { ...id, payees: [], ...LATER }],
+  [withdrawals.get, log],
+  [withdrawals.create, { ...log, ...payment }],
+  [withdrawals.create, { ...payment, amount: deposit.amount }],
+  [withdrawals.settle, { ...log, ...payment, amount: deposit.amount }],
+  [addresses.assign, { ...deposit, amount: { value: "1", token_id: "0" } }],
+  [addresses.list, { ...account, public_address_b58: "b", subaddress_index: "1", ...LATER }],
+  [accounts.create, { id: "a", main_address: "b", ...LATER }],
+  [invoices.create, { ...id, amount: deposit.amount, payment_request: "r", state: "open", ...LATER }],
+  [webhooks.create, { url, topic: "deposits", id: "w", created_at: "1", ...LATER }],
+] as const)(
+  "a returned object may have a later service's fields, which are not sent (%#)",
+  async ([method, params]) => {
+    await expect(call(method, params)).rejects.toMatchObject({ code: "BadResponse" });
+    expect(sent).toHaveLength(1);
+    expect(JSON.stringify(sent)).not.toMatch(/payee_count|risk/);
+  },
+);
+
+test.for(["dryRun", "dry_run", "dryrun", "max_fee", "maxTotal", "fee_valeu", "signal"])(
+  "a returned object does not hide the caller's field %s",
+  async (name) => {
+    await expect(call(withdrawals.create, { ...log, ...payment, [name]: "1" })).rejects.toThrow(
+      `\`${name}\``,
+    );
+    expect(sent).toEqual([]);
+  },
+);
 
 test("sends a parameter that the argument inherits", async () => {
   await expect(withdrawals.sweep(Object.assign(Object.create({ dry_run: true }), sweep))).rejects.toThrow();

@@ -13,7 +13,7 @@ import {
 import type { DepositQuery, ServiceAmount, WithdrawalId } from "./client-types.ts";
 
 function defineWhole(name: keyof typeof RESPONSE_FIELDS, ...markers: readonly string[]): WholeObject {
-  return { markers, fields: RESPONSE_FIELDS[name].split(" ") };
+  return { markers, fields: RESPONSE_FIELDS[name].split(" "), isResponse: true };
 }
 
 export const ACCOUNT = defineWhole("Account", "id", "main_address");
@@ -33,8 +33,12 @@ export const RECORDS = [
   {
     markers: ["recipient_public_address", "idempotency_key"],
     fields: Object.keys({ ...PARAMETERS.build_and_submit_transaction, ...PARAMETERS.build_and_submit_sweep }),
+    isResponse: false,
   },
 ];
+
+/** An amount in the service's format. */
+const AMOUNT: WholeObject = { markers: ["value", "token_id"], fields: [], isResponse: true };
 
 /** The fields of `withdrawals.create`. */
 export const PAYMENT: Fields = {
@@ -96,7 +100,12 @@ export function requirePlainHeaders(headers: object | null | undefined): void {
 export function requireAmountForm(amount: unknown): void {
   if (typeof amount === "string") return;
   const token = readField(amount, "tokenId") === undefined ? "token_id" : "tokenId";
-  const problem = findProblem(amount, "amount", { value: "integer", [token]: "integer" });
+  const problem = findProblem(
+    amount,
+    "amount",
+    { value: "integer", [token]: "integer" },
+    token === "token_id" ? [AMOUNT] : [],
+  );
   if (problem !== undefined)
     throw createArgumentError(`${problem}; an amount can also be a string such as "12.5 MOB"`);
 }

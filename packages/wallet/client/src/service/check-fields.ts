@@ -2,7 +2,7 @@
  * JavaScript callers have no type checks, and the reference's methods ignore unknown parameters. The client therefore
  * checks each argument itself, before it sends a request.
  */
-import { findFieldProblem, isObject, readField } from "@mobilecoin-ts/sdk/internal/values";
+import { findFieldProblem, isObject, nearestNames, readField } from "@mobilecoin-ts/sdk/internal/values";
 
 const TYPES = {
   string: ["a string", (value) => typeof value === "string"],
@@ -30,11 +30,37 @@ export interface WholeObject {
   /** The fields by which it is recognized. A stored object may lack the fields that a later release added. */
   readonly markers: readonly string[];
   readonly fields: readonly string[];
+  /** Whether the service returns it, so that a later service can add fields. */
+  readonly isResponse: boolean;
 }
 
 /** Returns the error for an invalid argument. An earlier call may have paid the same withdrawal. */
 export function createArgumentError(message: string, options?: ErrorOptions): TypeError {
   return Object.assign(new TypeError(message, options), { outcome: "unknown" });
+}
+
+/** The names that would restrict a call. No method may ignore them, even if it lacks such a parameter. */
+const RESTRICTIONS = ["dry_run", "max_fee_value", "signal"];
+
+function selectMatching(value: unknown, accepts: readonly WholeObject[]): readonly WholeObject[] {
+  return accepts.filter(({ markers }) => markers.every((name) => readField(value, name) !== undefined));
+}
+
+/**
+ * Returns the fields that a later service may have added to a whole object. A caller can also have added a field, so a name
+ * counts only if it has the service's spelling, and does not resemble a parameter.
+ */
+function listLaterFields(value: unknown, fields: Fields, accepts: readonly WholeObject[]): readonly string[] {
+  const matching = selectMatching(value, accepts);
+  if (!isObject(value) || !matching.some(({ isResponse }) => isResponse)) return [];
+  const described = matching.flatMap((whole) => whole.fields);
+  const parameters = [...Object.keys(fields), ...RESTRICTIONS];
+  return Object.keys(value).filter(
+    (name) =>
+      !described.includes(name) &&
+      /^[a-z][a-z\d_]*$/.test(name) &&
+      nearestNames(name, parameters).length === 0,
+  );
 }
 
 /** Returns the reason why a value does not have only `fields` of the right types, or undefined if it has. Null is absent. */
@@ -44,9 +70,9 @@ export function findProblem(
   fields: Fields,
   accepts: readonly WholeObject[] = [],
 ): string | undefined {
-  const described = accepts
-    .filter(({ markers }) => markers.every((name) => readField(value, name) !== undefined))
-    .flatMap((whole) => whole.fields);
+  const described = selectMatching(value, accepts)
+    .flatMap((whole) => whole.fields)
+    .concat(listLaterFields(value, fields, accepts));
   let problem = findFieldProblem(value, label, Object.keys(fields), described);
   for (const [name, type] of Object.entries(fields)) {
     const field = readField(value, name);
@@ -59,7 +85,7 @@ export function findProblem(
 }
 
 /**
- * Checks an argument, and returns a plain copy that also has its inherited fields.
+ * Checks an argument, and returns a plain copy that also has its inherited fields, but none that a later service has added.
  *
  * @throws TypeError if it is not an object, or has an unknown field or a field of the wrong type.
  */
@@ -67,12 +93,13 @@ export function readArgument<T extends object>(
   value: T,
   label: string,
   fields: Fields,
-  accepts?: readonly WholeObject[],
+  accepts: readonly WholeObject[] = [],
 ): T {
   const problem = findProblem(value, label, fields, accepts);
   if (problem !== undefined) throw createArgumentError(problem);
   const copy = { ...value };
   for (const name of Object.keys(fields)) if (name in value) Reflect.set(copy, name, readField(value, name));
+  for (const name of listLaterFields(value, fields, accepts)) Reflect.deleteProperty(copy, name);
   return copy;
 }
 
