@@ -1,11 +1,7 @@
 export {
-  type GiftCodeFundingOptions,
   type GiftCodeSpendingOptions,
   giftCodeCredentials,
-  giftCodeOf,
-  type PreparedGiftCode,
   type PreparedGiftCodeSpending,
-  prepareGiftCode,
   prepareGiftCodeCancellation,
   prepareGiftCodeRedemption,
   type TxOutGiftCode,

@@ -232,7 +232,7 @@ test.each([
       builder.addInput(world.credentials(world.fund(sender, mob(2n * FEE.value))));
     for (let i = 2; i < outputs; i++)
       claimOutput(audit, builder.addOutput(mob(1n), payees[i % 2]!), payees[i % 2]!);
-    claimOutput(audit, builder.addGiftCodeOutput(mob(0n), own), own.giftCodeSubaddress);
+    claimOutput(audit, builder.addOwnOutput(mob(0n), own.giftCodeSubaddress, own), own.giftCodeSubaddress);
     const change = BigInt(2 * inputs - 1) * FEE.value - BigInt(outputs - 2);
     claimOutput(audit, builder.addChangeOutput(mob(change), own), own.changeSubaddress);
     claimSignature(audit, builder.buildUnsigned(), builder.build(new LocalRingSigner(sender)));

@@ -168,7 +168,11 @@ describe("transaction builder", () => {
     const spendKey = Point.decode(bob.spendPublicKey);
     const paid = builder.addOutput(mob(1n), bob, { txPrivateKey });
     expect(paid.txOut.publicKey).toEqual(spendKey.multiply(txPrivateKey).encode());
-    const gift = builder.addGiftCodeOutput(mob(1n), reservedSubaddresses(alice));
+    const gift = builder.addOwnOutput(
+      mob(1n),
+      reservedSubaddresses(alice).giftCodeSubaddress,
+      reservedSubaddresses(alice),
+    );
     expect(matchViewKey(gift.txOut, alice.viewPrivateKey)).toMatchObject({ matches: true });
   });
 
@@ -195,7 +199,7 @@ describe("transaction builder", () => {
     const hints = [
       withFog.addChangeOutput(mob(1n), reserved),
       withFog.addChangeOutput(mob(1n), reservedSubaddresses(carol, { changeIndex: 0n })),
-      withFog.addGiftCodeOutput(mob(1n), reserved),
+      withFog.addOwnOutput(mob(1n), reserved.giftCodeSubaddress, reserved),
       withFog.addChangeOutput(mob(1n), reservedSubaddresses(carol, { changeIndex: 1n })),
     ].map(({ txOut }) => cryptoBoxDecrypt(ingress, txOut.eFogHint));
     for (const [i, hint] of hints.entries()) {

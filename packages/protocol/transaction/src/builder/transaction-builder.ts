@@ -191,15 +191,6 @@ export class TransactionBuilder {
     return this.#addOutput(amount, reserved.changeSubaddress, hintTarget, options, destination);
   }
 
-  /** Adds an output to the sender's gift code subaddress and returns it. Throws the same errors as `addOutput`. */
-  addGiftCodeOutput(
-    amount: Amount,
-    reserved: ReservedSubaddresses,
-    options: AddOutputOptions = {},
-  ): BuiltOutput {
-    return this.addOwnOutput(amount, reserved.giftCodeSubaddress, reserved, options);
-  }
-
   /**
    * Returns the unsigned transaction, for use with an external signer.
    *

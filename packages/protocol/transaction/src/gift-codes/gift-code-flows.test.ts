@@ -5,7 +5,9 @@ import { inputCredentials } from "../builder/input-credentials.ts";
 import { reservedSubaddresses } from "../builder/reserved-subaddresses.ts";
 import { rejections } from "../builder/testing-rejection.ts";
 import { TestWorld } from "../builder/testing-world.ts";
+import { TransactionBuilder } from "../builder/transaction-builder.ts";
 import { parseMemo } from "../memos/memo.ts";
+import { GiftCodeFundingMemoBuilder } from "../memos/memo-builders/gift-code-funding-memo-builder.ts";
 import { decryptMemo } from "../memos/memo-encryption.ts";
 import { LocalRingSigner } from "../tx/ring-signer.ts";
 import { type BlockVersion, blockVersion } from "../tx-out/block-version.ts";
@@ -13,39 +15,42 @@ import { DEFAULT_MINIMUM_FEE } from "../tx-out/constants.ts";
 import { giftCodeShortHash, txOutGiftCodeCodec } from "./gift-code.ts";
 import {
   giftCodeCredentials,
-  giftCodeOf,
-  prepareGiftCode,
   prepareGiftCodeCancellation,
   prepareGiftCodeRedemption,
 } from "./gift-code-flows.ts";
+import { recoverOwnKey } from "./gift-key.ts";
 
 const FEE = DEFAULT_MINIMUM_FEE;
 const mob = (value: bigint) => ({ value, tokenId: 0n });
 const memoOf = ({ txOut, sharedSecret }: BuiltOutput) => parseMemo(decryptMemo(txOut.eMemo, sharedSecret));
 
-/** Funds a gift of 5·10^9 units in the ledger. The change output carries the funding memo. */
+/** Funds a gift of 5·10^9 units in the ledger, as the reference does. The change output carries the funding memo. */
 function funded(version: BlockVersion) {
   const world = new TestWorld(version, "gift");
   const [funder, redeemer] = [world.account(), world.account()];
-  const prepared = prepareGiftCode({
+  const reserved = reservedSubaddresses(funder);
+  const builder = new TransactionBuilder({
     blockVersion: version,
     fee: mob(FEE),
-    note: "for Dora",
-    inputs: [world.credentials(world.fund(funder, mob(6_000_000_000n)))],
-    giftValue: 5_000_000_000n,
-    reserved: reservedSubaddresses(funder),
+    memoBuilder: new GiftCodeFundingMemoBuilder("for Dora"),
     random: world.random,
   });
-  prepared.builder.setTombstoneBlock(150n);
-  const tx = prepared.builder.build(new LocalRingSigner(funder));
-  world.validate(tx);
-  const giftIndex = world.ledger.append(prepared.gift.txOut);
-  return { world, funder, redeemer, ...prepared, giftIndex };
+  builder.addInput(world.credentials(world.fund(funder, mob(6_000_000_000n))));
+  const gift = builder.addOwnOutput(mob(5_000_000_000n), reserved.giftCodeSubaddress, reserved);
+  const change = builder.addChangeOutput(mob(1_000_000_000n - FEE), reserved);
+  builder.setTombstoneBlock(150n);
+  world.validate(builder.build(new LocalRingSigner(funder)));
+
+  const giftIndex = world.ledger.append(gift.txOut);
+  const { txOut, sharedSecret } = gift;
+  const onetimePrivateKey = recoverOwnKey(funder, txOut, sharedSecret, GIFT_CODE_SUBADDRESS);
+  const code = { globalIndex: BigInt(giftIndex), onetimePrivateKey, sharedSecret };
+  return { world, funder, redeemer, gift, change, giftIndex, code };
 }
 
 describe("gift codes", () => {
   test.each([1, 2, 3, 4].map(blockVersion))("are funded and redeemed at block version %i", (version) => {
-    const { world, funder, redeemer, gift, change, giftIndex } = funded(version);
+    const { world, redeemer, gift, change, code: issued } = funded(version);
     expect(memoOf(gift).kind).toBe("unused");
     expect(memoOf(change)).toEqual({
       kind: "giftCodeFunding",
@@ -54,9 +59,7 @@ describe("gift codes", () => {
       note: "for Dora",
     });
 
-    const code = txOutGiftCodeCodec.decode(
-      txOutGiftCodeCodec.encode(giftCodeOf(gift, BigInt(giftIndex), funder)),
-    );
+    const code = txOutGiftCodeCodec.decode(txOutGiftCodeCodec.encode(issued));
     const found = world.ring(Number(code.globalIndex));
     const redemption = prepareGiftCodeRedemption({
       blockVersion: version,
@@ -73,8 +76,7 @@ describe("gift codes", () => {
   });
 
   test("can be cancelled by the funder, which spends the same key image", () => {
-    const { world, funder, gift, giftIndex } = funded(blockVersion(3));
-    const code = giftCodeOf(gift, BigInt(giftIndex), funder);
+    const { world, funder, code, giftIndex } = funded(blockVersion(3));
     const cancel = (credentials: ReturnType<typeof inputCredentials>) => {
       const { builder, change } = prepareGiftCodeCancellation({
         blockVersion: world.blockVersion,
@@ -104,24 +106,14 @@ describe("gift codes", () => {
   });
 
   test("throw BadAmount if a different output is at the index", () => {
-    const { world, funder, gift, giftIndex } = funded(blockVersion(3));
+    const { world, code, giftIndex } = funded(blockVersion(3));
     const { ring, proofs } = world.ring(giftIndex, 3);
-    const code = giftCodeOf(gift, BigInt(giftIndex), funder);
     expect(rejections(() => giftCodeCredentials(code, ring, proofs, 4))[0]).toBe("builder: BadAmount");
   });
 
   test("throw InsufficientFunds for small inputs and BadInputs for long notes", () => {
     const { world, funder, redeemer } = funded(blockVersion(3));
     const small = world.credentials(world.fund(funder, mob(FEE - 1n)));
-    const fund = (giftValue: bigint, note: string) =>
-      prepareGiftCode({
-        blockVersion: world.blockVersion,
-        fee: mob(FEE),
-        note,
-        inputs: [small],
-        giftValue,
-        reserved: reservedSubaddresses(funder),
-      });
     const redeem = (fee: bigint, note: string) =>
       prepareGiftCodeRedemption({
         blockVersion: world.blockVersion,
@@ -130,7 +122,6 @@ describe("gift codes", () => {
         credentials: small,
         reserved: reservedSubaddresses(redeemer),
       });
-    expect(rejections(() => fund(0n, ""))).toEqual(["giftCode: InsufficientFunds"]);
     expect(rejections(() => redeem(FEE, ""))).toEqual(["giftCode: InsufficientFunds"]);
     expect(rejections(() => redeem(1n, "x".repeat(58)))[0]).toBe("memoBuilder: BadInputs");
     expect(redeem(FEE - 1n, "x".repeat(57)).builder.fee.value).toBe(FEE - 1n);

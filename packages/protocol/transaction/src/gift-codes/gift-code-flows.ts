@@ -1,84 +1,20 @@
-import { type AccountKey, GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { BuiltOutput } from "../builder/built-output.ts";
 import { type InputCredentials, inputCredentials } from "../builder/input-credentials.ts";
 import { TransactionBuilder, type TransactionBuilderOptions } from "../builder/transaction-builder.ts";
 import { TransactionError } from "../error.ts";
 import { GiftCodeCancellationMemoBuilder } from "../memos/memo-builders/gift-code-cancellation-memo-builder.ts";
-import { GiftCodeFundingMemoBuilder } from "../memos/memo-builders/gift-code-funding-memo-builder.ts";
 import { GiftCodeSenderMemoBuilder } from "../memos/memo-builders/gift-code-sender-memo-builder.ts";
 import type { MemoBuilder, ReservedSubaddresses } from "../memos/memo-builders/memo-builder.ts";
 import type { TxOutMembershipProof } from "../tx/membership-proof.ts";
-import type { Amount } from "../tx-out/amount.ts";
-import { recoverOnetimePrivateKey } from "../tx-out/onetime-keys.ts";
 import type { TxOut } from "../tx-out/tx-out.ts";
 import type { TxOutGiftCode } from "./gift-code.ts";
 
 /**
- * The three gift code transactions: funding, redemption and cancellation (MCIP 32, 02 section 2.18). Each function
- * returns a prepared builder. The caller sets the tombstone block and calls `build`.
+ * The transactions that redeem and cancel a gift code (MCIP 32, 02 section 2.18). Each function returns a prepared builder.
+ * The caller sets the tombstone block and calls `build`. The SDK funds gifts, with the keys in `gift-key.ts`.
  */
 
 type BuilderOptions = Omit<TransactionBuilderOptions, "memoBuilder" | "fee">;
-
-export interface GiftCodeFundingOptions extends BuilderOptions {
-  /** The fee. The gift uses the same token. */
-  readonly fee: Amount;
-  /** A note of at most 53 bytes of UTF-8. Only the funder can read it. */
-  readonly note: string;
-  readonly inputs: readonly InputCredentials[];
-  /** The value of the gift, in the smallest unit of the fee token. */
-  readonly giftValue: bigint;
-  /** The funder's reserved subaddresses. */
-  readonly reserved: ReservedSubaddresses;
-}
-
-export interface PreparedGiftCode {
-  readonly builder: TransactionBuilder;
-  /** The gift output. Store it, and pass it to `giftCodeOf` with its ledger index to obtain the gift code. */
-  readonly gift: BuiltOutput;
-  readonly change: BuiltOutput;
-}
-
-/**
- * Prepares a transaction that funds a gift code. The remainder goes to a change output whose memo refers to the gift.
- *
- * The gift has the reference's one-time key, so its code and the account's view key together reveal the spend key. The
- * SDK's `gifts.create` does not have this vulnerability.
- *
- * @throws TransactionError `InsufficientFunds` (area `giftCode`), `BadInputs` (area `memoBuilder`) if the note is too
- * long, or any error from the transaction builder (area `builder`).
- */
-export function prepareGiftCode(options: GiftCodeFundingOptions): PreparedGiftCode {
-  const { note, inputs, giftValue, reserved, ...rest } = options;
-  const tokenId = options.fee.tokenId;
-  const value = inputs.reduce((sum, input) => sum + input.amount.value, 0n);
-  const change = remainder(value, giftValue + options.fee.value);
-  const builder = new TransactionBuilder({ ...rest, memoBuilder: new GiftCodeFundingMemoBuilder(note) });
-  for (const input of inputs) builder.addInput(input);
-  return {
-    builder,
-    gift: builder.addGiftCodeOutput({ value: giftValue, tokenId }, reserved),
-    change: builder.addChangeOutput({ value: change, tokenId }, reserved),
-  };
-}
-
-/**
- * Returns the gift code for an output from `prepareGiftCode`, once that output is in the ledger at `globalIndex`.
- * Anyone who has the gift code can spend the output and, with the view key, compute the funder's spend key.
- */
-export function giftCodeOf(
-  gift: Pick<BuiltOutput, "sharedSecret">,
-  globalIndex: bigint,
-  funder: AccountKey,
-  giftCodeIndex: bigint = GIFT_CODE_SUBADDRESS,
-): TxOutGiftCode {
-  const spendKey = funder.subaddressSpendPrivateKey(giftCodeIndex);
-  return {
-    globalIndex,
-    onetimePrivateKey: recoverOnetimePrivateKey(gift.sharedSecret, spendKey),
-    sharedSecret: gift.sharedSecret,
-  };
-}
 
 /**
  * Returns the input credentials for spending a gift code. `ring[realIndex]` must be the ledger output at the gift
@@ -118,7 +54,10 @@ export interface PreparedGiftCodeSpending {
 
 /**
  * Prepares a transaction that redeems a gift code. The gift minus the fee goes to the redeemer's change subaddress,
- * with a private note of at most 57 bytes of UTF-8. Throws the same errors as `prepareGiftCode`.
+ * with a private note of at most 57 bytes of UTF-8.
+ *
+ * @throws TransactionError `InsufficientFunds` (area `giftCode`), `BadInputs` (area `memoBuilder`) if the note is too
+ * long, or any error from the transaction builder (area `builder`).
  */
 export function prepareGiftCodeRedemption(
   options: GiftCodeSpendingOptions & { readonly note: string },
@@ -129,7 +68,7 @@ export function prepareGiftCodeRedemption(
 
 /**
  * Prepares a transaction that cancels an unredeemed gift code. `globalIndex` is the ledger index of the gift output.
- * Throws the same errors as `prepareGiftCode`.
+ * Throws the same errors as `prepareGiftCodeRedemption`.
  */
 export function prepareGiftCodeCancellation(
   options: GiftCodeSpendingOptions & { readonly globalIndex: bigint },
@@ -143,13 +82,10 @@ function prepareSpending(
   memoBuilder: MemoBuilder,
 ): PreparedGiftCodeSpending {
   const { value, tokenId } = credentials.amount;
-  const amount = { value: remainder(value, fee), tokenId };
+  if (value < fee)
+    throw new TransactionError("giftCode", "InsufficientFunds", "the gift does not cover the fee");
+  const amount = { value: value - fee, tokenId };
   const builder = new TransactionBuilder({ ...rest, fee: { value: fee, tokenId }, memoBuilder });
   builder.addInput(credentials);
   return { builder, change: builder.addChangeOutput(amount, reserved) };
-}
-
-function remainder(value: bigint, spent: bigint): bigint {
-  if (spent <= value) return value - spent;
-  throw new TransactionError("giftCode", "InsufficientFunds", "the inputs do not cover the gift and the fee");
 }

@@ -1,4 +1,4 @@
-/** Funding, redeeming and cancelling gift codes. A gift code lets anyone who holds it spend a specific output. */
+/** Redeeming and cancelling gift codes. A gift code lets anyone who holds it spend a specific output. */
 
 export {
   GIFT_CODE_SHORT_HASH_LENGTH,
@@ -7,13 +7,9 @@ export {
   txOutGiftCodeCodec,
 } from "./gift-code.ts";
 export {
-  type GiftCodeFundingOptions,
   type GiftCodeSpendingOptions,
   giftCodeCredentials,
-  giftCodeOf,
-  type PreparedGiftCode,
   type PreparedGiftCodeSpending,
-  prepareGiftCode,
   prepareGiftCodeCancellation,
   prepareGiftCodeRedemption,
 } from "./gift-code-flows.ts";
