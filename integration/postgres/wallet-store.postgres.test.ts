@@ -215,6 +215,10 @@ describe.skipIf(!hasPostgres())("a wallet service store in PostgreSQL", () => {
       expect([await acceptLostWrites(url), await acceptLostWrites(url)]).toEqual([true, false]);
       await using resumed = await waiting;
       expect(resumed.engine.accounts).toMatchObject([{ nextSubaddressIndex: 2n }]);
+      const restored = resumed.engine.account(account.id);
+      await expect(restored.assignAddress("new")).rejects.toThrow("set_next_subaddress_index");
+      await restored.setNextSubaddressIndex(3n);
+      expect(await restored.assignAddress("new")).toMatchObject({ subaddressIndex: 3n });
     },
   );
 

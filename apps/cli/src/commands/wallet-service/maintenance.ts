@@ -14,6 +14,7 @@ const SECOND_SERVICE_HELP = `
 To test a backup while the original runs, start the restored service with --offline.
 Otherwise, it sends events to the original's webhooks, and spends outputs that the original also uses.
 In a recovery, stop the original, and pass --no-move-invoice-funds until it can never start again.
+A restored account assigns no address sequentially until you call set_next_subaddress_index.
 `;
 
 /** Adds the commands for backing up, restoring and re-encrypting a wallet store, and for previewing a migration. */
@@ -83,7 +84,8 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
       "after",
       `
 The effect is that of restoring a backup: recent accounts, address assignments and key revocations are missing.
-Stop your clients first, and repeat those changes before you assign an address to a new customer.
+Stop your clients first, and repeat those changes.
+An account assigns no address sequentially until you call set_next_subaddress_index.
 `,
     )
     .action(async (restore: RestoreOptions, command: Command) => {

@@ -173,7 +173,7 @@ export interface Methods {
        */
       metadata?: string;
       /**
-       * The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment.
+       * The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment, except to repeat those that a restore has lost.
        */
       subaddress_index?: string | number | bigint;
     };

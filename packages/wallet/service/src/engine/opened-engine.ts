@@ -467,6 +467,9 @@ export class OpenedEngine implements WalletEngine {
       // Payers may already have an imported account's addresses, and Fog would miss payments to those without Fog.
       const fog = options.fog ?? (isNew ? networkFog : undefined);
       const value = { ...newRecord(imported, { ...options, ...(fog && { fog }) }, isNew), migratedId };
+      // A restore may have lost the whole account, and a source of a migration is as old as its last use.
+      if (isNew || (origin === "imported" && options.nextSubaddressIndex !== undefined))
+        value.restoresWhenIndexKnown = this.#context.horizon.restoreCount;
       const { mainAddress } = value;
       const owner = { id: migratedId ?? accountIdOf(mainAddress), keys: keysOf(value), mainAddress };
       const sameId = this.#accounts.get(owner.id);

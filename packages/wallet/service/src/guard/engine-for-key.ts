@@ -116,6 +116,9 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
     get nextSubaddressIndex() {
       return account.nextSubaddressIndex;
     },
+    get isNextIndexInDoubt() {
+      return account.isNextIndexInDoubt;
+    },
     get namedAddresses() {
       return account.namedAddresses;
     },
@@ -238,6 +241,7 @@ function accountForKey(context: KeyContext, account: ServiceAccount): ServiceAcc
     },
     recover: () => account.recover(),
     assignAddress: (comment, index) => account.assignAddress(comment, index),
+    setNextSubaddressIndex: (next) => account.setNextSubaddressIndex(next),
     lookAt: (...args) => account.lookAt(...args),
     addressAt: (index) => account.addressAt(index),
     balances: () => account.balances(),

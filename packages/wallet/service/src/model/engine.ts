@@ -198,7 +198,7 @@ export interface AccountOptions {
    * for a new account.
    */
   readonly firstBlockIndex?: BlockIndex;
-  /** Addresses below this index count as assigned. Defaults to 2. */
+  /** Addresses below this index count as assigned. Defaults to 2, which a restored store treats as in doubt. */
   readonly nextSubaddressIndex?: bigint;
   /** Selects caller-named indices, and tracks all subaddresses below this index without assigning them. */
   readonly subaddressIndexLimit?: bigint;
@@ -275,6 +275,8 @@ export interface ServiceAccount {
   readonly nextBlockIndex: BlockIndex;
   /** The index of the next address to assign. */
   readonly nextSubaddressIndex: bigint;
+  /** Whether a restore may have lost assignments, and `setNextSubaddressIndex` has not been called since. */
+  readonly isNextIndexInDoubt: boolean;
   /** The number of caller-named addresses and an index above all of them, or undefined if assignment is sequential. */
   readonly namedAddresses?: { readonly count: number; readonly indexLimit: bigint } | undefined;
   /** Whether the account is rescanning the ledger. */
@@ -303,12 +305,22 @@ export interface ServiceAccount {
   secrets(): AccountSecrets;
 
   /**
-   * Assigns the next address, or the one at `index`. A call with an index can be repeated, in any order.
+   * Assigns the next address, or the one at `index`. A call with an index can be repeated, in any order. While the
+   * next index is in doubt, every account needs `index`, and a sequential one also assigns the lower indices, whose
+   * comments later calls can supply.
    *
    * @throws WalletServiceError `InvalidArgument` if payments to the address might not be found, if the index
-   * has another comment, or if the account uses the other kind of assignment.
+   * has another comment, or if the account needs the other kind of assignment.
    */
   assignAddress(comment?: string, index?: bigint): Promise<AssignedAddress>;
+  /**
+   * Assigns every address below `next`, and lets the account assign sequentially again after a restore.
+   *
+   * @throws WalletServiceError `InvalidArgument` if the next index is in doubt and an address from `next` on is
+   * assigned, if it is not in doubt and the account uses caller-named indices, or if the service cannot track that many
+   * addresses; `AccountFull`.
+   */
+  setNextSubaddressIndex(next: bigint): Promise<void>;
   /**
    * Tracks past and future payments to these subaddresses without assigning them. If `firstBlockIndex` is earlier than
    * the account's first block, the ledger is rescanned from there. With verified blocks, the background scan does that.

@@ -353,6 +353,7 @@ describe("the service", () => {
     const elsewhere = [
       "build_and_submit_sweep",
       "cancel_transaction",
+      "set_next_subaddress_index",
       "import_view_only_account_from_hardware_wallet",
       "create_view_only_account_import_request",
     ];

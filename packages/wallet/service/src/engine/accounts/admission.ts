@@ -94,12 +94,47 @@ export function requireNewKeys(owner: AddressOwner, accounts: readonly AddressOw
 const MAX_INDEX_LIMIT = 10_000_000n;
 
 /** Checks that a caller may name this index in an account. @throws WalletServiceError `InvalidArgument` */
-export function requireNameable({ nextSubaddressIndex }: ServiceAccount, index: bigint): void {
+export function requireNameable(
+  { nextSubaddressIndex, isNextIndexInDoubt }: ServiceAccount,
+  index: bigint,
+): void {
   requireIndex("subaddress_index", index, MAX_INDEX_LIMIT - 1n);
-  if (nextSubaddressIndex <= FIRST_NAMED_INDEX) return;
+  if (nextSubaddressIndex <= FIRST_NAMED_INDEX || isNextIndexInDoubt) return;
   throw new WalletServiceError(
     "InvalidArgument",
     "this account assigns its addresses sequentially: omit subaddress_index, or use an account that is new or was imported with subaddress_index_limit",
+  );
+}
+
+/**
+ * Checks that no customer can have an account's next address already. The ledger cannot prove this after a restore,
+ * because a customer may not have paid yet.
+ *
+ * @throws WalletServiceError `InvalidArgument`
+ */
+export function requireKnownNextIndex({ id, isNextIndexInDoubt }: ServiceAccount): void {
+  if (!isNextIndexInDoubt) return;
+  throw new WalletServiceError(
+    "InvalidArgument",
+    "the store was restored, so a customer may already have this account's next address: " +
+      "if the account assigns its addresses sequentially, call `set_next_subaddress_index` at /wallet/v2 with a `next_subaddress_index` above every index that it has ever assigned. " +
+      "Until then, assign_address_for_account needs subaddress_index",
+    { data: { id } },
+  );
+}
+
+/**
+ * Checks the next index that an operator has specified.
+ *
+ * @param min The lowest index that is acceptable.
+ * @throws WalletServiceError `InvalidArgument`
+ */
+export function requireNextIndex(next: bigint, min: bigint): void {
+  requireIndex("next_subaddress_index", next, MAX_INDEX_LIMIT);
+  if (next >= min) return;
+  throw new WalletServiceError(
+    "InvalidArgument",
+    `next_subaddress_index must be at least ${min}, because subaddress ${min - 1n} is assigned, got ${next}: pass a number above every index that the account has ever assigned`,
   );
 }
 

@@ -29,7 +29,13 @@ import { findEarliest } from "../ledger/starting-block.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { AccountWallet } from "../wallet/account-wallet.ts";
 import { AccountInvoices } from "./account-invoices.ts";
-import { requireNameable, requirePayable, requireVisibleToFog } from "./admission.ts";
+import {
+  requireKnownNextIndex,
+  requireNameable,
+  requireNextIndex,
+  requirePayable,
+  requireVisibleToFog,
+} from "./admission.ts";
 import { type Range, TrackedSubaddresses, withRange } from "./tracked-subaddresses.ts";
 
 const U64_LIMIT = 1n << 64n;
@@ -182,6 +188,10 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     return this.assigned.next;
   }
 
+  get isNextIndexInDoubt(): boolean {
+    return (this.#record.restoresWhenIndexKnown ?? 0n) !== this.#context.horizon.restoreCount;
+  }
+
   get namedAddresses(): ServiceAccount["namedAddresses"] {
     const limit = this.#record.subaddressIndexLimit;
     const { named, namedEnd } = this.assigned;
@@ -279,6 +289,22 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     });
     await this.#context.writer.flush();
     return assigned;
+  }
+
+  async setNextSubaddressIndex(next: bigint): Promise<void> {
+    await this.#queue.run(async () => {
+      const { assigned, isNextIndexInDoubt } = this;
+      // If the backup had no assignments, repeating the lost ones has made a sequential account use named indices.
+      if (this.namedAddresses !== undefined && !isNextIndexInDoubt) throw indexRequired();
+      const end = assigned.named.size > 0 ? assigned.namedEnd : assigned.next;
+      // A repeated call must succeed even if clients have assigned more addresses since.
+      requireNextIndex(next, isNextIndexInDoubt ? end : 0n);
+      await this.#assignBefore(next);
+      // The record is stored last, so that the doubt outlasts a crash.
+      const restoresWhenIndexKnown = this.#context.horizon.restoreCount;
+      await this.#change({ subaddressIndexLimit: undefined, restoresWhenIndexKnown });
+    });
+    await this.#context.writer.flush();
   }
 
   /**
@@ -406,9 +432,10 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   #assignNext(comment = ""): Promise<AssignedAddress> {
-    if (this.namedAddresses !== undefined) throw indexRequired();
     const index = this.assigned.next;
     requirePayable(this, index);
+    requireKnownNextIndex(this);
+    if (this.namedAddresses !== undefined) throw indexRequired();
     this.#tracked.add({ first: index, last: index });
     return this.assigned.assign(comment);
   }
@@ -416,11 +443,28 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   async #assignAt(index: bigint, comment: string | undefined): Promise<AssignedAddress> {
     requireNameable(this, index);
     requirePayable(this, index);
+    if (this.namedAddresses === undefined && this.assigned.next > FIRST_NAMED_INDEX) {
+      // The caller repeats a sequential assignment, so the lost service had also assigned every lower index.
+      await this.#assignBefore(index + 1n);
+      await this.assigned.takeOver(new Map([[index, comment ?? ""]]));
+      return this.assigned.assignAt(index, comment);
+    }
+
     this.#tracked.addNamed(index);
     // The record is stored first, because it determines how the rows are read after a restart.
     if (this.assigned.named.size === 0)
       await this.#change({ subaddressIndexLimit: this.#record.subaddressIndexLimit ?? FIRST_NAMED_INDEX });
     return this.assigned.assignAt(index, comment);
+  }
+
+  /** Assigns and tracks the missing addresses below `end`, without comments. */
+  async #assignBefore(end: bigint): Promise<void> {
+    const range = { first: this.assigned.next, last: end - 1n };
+    if (range.first > range.last) return;
+    this.#tracked.add(range);
+    // A failed write can leave some of the addresses assigned, so all of them are tracked first.
+    for (const part of this.#tracked.split([range])) this.#opened.lookAt(part);
+    await this.assigned.assignBefore(end);
   }
 
   async #requestKeyImages(): Promise<void> {

@@ -108,12 +108,13 @@ export class AssignedAddresses {
   /** Assigns the next address, and returns it once it is stored. */
   assign(comment: string): Promise<AssignedAddress> {
     return this.#writes.run(async () => {
+      if (this.#named.size > 0) throw indexRequired();
       await this.#append([comment]);
       return this.#describe(this.#next - 1n, comment);
     });
   }
 
-  /** Assigns every unassigned address whose index is below `end`. */
+  /** Assigns every unassigned address whose index is below `end`. Named indices below it become sequential ones. */
   assignBefore(end: bigint): Promise<void> {
     return this.#writes.run(async () => {
       while (this.#next < end) {
@@ -127,7 +128,9 @@ export class AssignedAddresses {
   /** Assigns all addresses up to the highest index in `comments`, and comments those that have no comment yet. */
   async takeOver(comments: ReadonlyMap<bigint, string>): Promise<void> {
     const indices = [...comments.keys()];
-    await this.assignBefore(indices.reduce((end, index) => (index < end ? end : index + 1n), 0n));
+    const end = indices.reduce((end, index) => (index < end ? end : index + 1n), 0n);
+    if (end > this.#next && this.#named.size > 0) throw indexRequired();
+    await this.assignBefore(end);
     const { addresses } = this.#tables;
     const account = this.#account;
     while (indices.length > 0) {
@@ -189,9 +192,8 @@ export class AssignedAddresses {
   }
 
   async #append(comments: readonly string[]): Promise<void> {
-    if (this.#named.size > 0) throw indexRequired();
     await this.#store(this.#next, comments);
-    this.#next += BigInt(comments.length);
+    for (const _ of comments) this.#named.delete(this.#next++);
   }
 
   async #store(first: bigint, comments: readonly string[]): Promise<void> {
@@ -201,7 +203,8 @@ export class AssignedAddresses {
         spendPublicKey,
       }),
     );
-    await this.#connection.transact(() => this.#tables.addresses.put(entries));
+    const missing = entries.filter((_, i) => !this.#named.has(first + BigInt(i)));
+    await this.#connection.transact(() => this.#tables.addresses.put(missing));
   }
 
   #describe(subaddressIndex: bigint, comment: string): AssignedAddress {

@@ -36,6 +36,8 @@ export interface AccountRecord {
   readonly lookedAt: readonly { readonly first: bigint; readonly last: bigint }[];
   /** Set if the caller names the subaddress indices. It is the upper bound of the import, and otherwise 2. */
   readonly subaddressIndexLimit?: bigint | undefined;
+  /** The store's count of restores when the account's next index was last known to be right. Defaults to 0. */
+  readonly restoresWhenIndexKnown?: bigint | undefined;
   /** Whether a rescan is in progress. */
   readonly isResyncing: boolean;
   /** Whether the account has caught up with the ledger since it was added or last rescanned. */
@@ -72,6 +74,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   deviceAccountIndex: f.uint32(16, { optional: true }),
   subaddressIndexLimit: f.uint64(17, { optional: true }),
   startingBlock: f.uint64(18, { optional: true }),
+  restoresWhenIndexKnown: f.uint64(19, { optional: true }),
 });
 
 /** Decodes the keys in an account record. @throws WireError */

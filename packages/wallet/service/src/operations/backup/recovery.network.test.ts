@@ -67,6 +67,8 @@ async function open(name: string) {
     find,
     pay,
     advance,
+    assign: async (params: object) =>
+      (await v2.call("assign_address_for_account", { account_id: account.id, ...params })).address,
     close: () => parts.disposeAsync(),
     backUp: (file = "backup") => backUpWalletService(join(parent, name), join(parent, file)),
     reaches: (key: string, log: object) => eventually(async () => expect(await find(key)).toMatchObject(log)),
@@ -101,7 +103,9 @@ test("the manual's recovery procedure pays exactly what the operator's books sti
     await lost.lose(lost.order(name, values[name]), 2n);
   await lost.advance(1);
   await lost.reaches("failedBefore", { status: "failed" });
+  await lost.assign({ metadata: "Zoe" });
   await lost.backUp();
+  const ann = await lost.assign({ metadata: "Ann" });
   await lost.advance(1);
   await lost.reaches("cancelledPending", { status: "failed" });
   network.fate = "appended";
@@ -115,6 +119,16 @@ test("the manual's recovery procedure pays exactly what the operator's books sti
   // Steps 1 to 3: stop the old service, restore the backup and wait for the sync.
   await lost.close();
   const service = await restore("restored");
+
+  // Step 4: repeat the assignments, and specify the next index.
+  await expect(service.account.assignAddress("Bob")).rejects.toThrow("set_next_subaddress_index");
+  expect(await service.assign({ metadata: "Ann", subaddress_index: ann.subaddress_index })).toEqual(ann);
+  await service.v2.call("set_next_subaddress_index", {
+    account_id: ann.account_id,
+    next_subaddress_index: "4",
+  });
+  expect(await service.assign({ metadata: "Bob" })).toMatchObject({ subaddress_index: "4" });
+
   for (const name of owed) {
     // Step 5: repeat the request.
     const log = await service.pay(service.order(name, values[name]));

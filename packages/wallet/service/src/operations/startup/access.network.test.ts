@@ -52,8 +52,9 @@ const ANY_KEY: Table = {
     import_account_from_legacy_root_entropy, import_view_only_account,
     import_view_only_account_from_hardware_wallet`,
   approve: `POST /approvals`,
-  manage: `GetInfo, SetRustLog, TestLogError, GET /audit-log, GET /keys, GET /webhooks, POST /keys/revoke,
-    POST /webhooks, POST /webhooks/remove, POST /webhooks/resume, POST /webhooks/rotate`,
+  manage: `set_next_subaddress_index, GetInfo, SetRustLog, TestLogError, GET /audit-log, GET /keys,
+    GET /webhooks, POST /keys/revoke, POST /webhooks,
+    POST /webhooks/remove, POST /webhooks/resume, POST /webhooks/rotate`,
 };
 
 /** The calls that also need a key without payout limits. */

@@ -75,18 +75,14 @@ const withFog = {
 type Importing = Partial<ValuesOf<typeof importing & typeof withFog>>;
 
 /** Returns the options of a new or imported account. @throws RpcError `InvalidParams` */
-export function accountOptions({
-  fogInfo,
-  nextSubaddressIndex: next = 0n,
-  ...others
-}: Importing): AccountOptions {
-  if (next > MAX_NEXT_SUBADDRESS) {
+export function accountOptions({ fogInfo, nextSubaddressIndex: next, ...others }: Importing): AccountOptions {
+  if (next !== undefined && next > MAX_NEXT_SUBADDRESS) {
     throw new RpcError(
       "InvalidParams",
       `next_subaddress_index must be at most ${MAX_NEXT_SUBADDRESS}, got ${next}`,
     );
   }
-  const nextSubaddressIndex = next > MIN_NEXT_SUBADDRESS ? next : MIN_NEXT_SUBADDRESS;
+  const nextSubaddressIndex = next === undefined || next > MIN_NEXT_SUBADDRESS ? next : MIN_NEXT_SUBADDRESS;
   return known({ ...others, nextSubaddressIndex, fog: fogInfo && fogInfoOf(fogInfo) });
 }
 

@@ -15,7 +15,7 @@ import {
 } from "../../shared/values/results.ts";
 import { listMethod } from "../list-method.ts";
 import { method } from "../method.ts";
-import { addressModel } from "../models/account.ts";
+import { accountModel, addressModel } from "../models/account.ts";
 import { balancesModel } from "../models/amounts.ts";
 import { blockHeights } from "../models/network-status.ts";
 import { known } from "../values/known.ts";
@@ -72,7 +72,7 @@ export const defineAssignmentMethods = (format: typeof addressModel) => [
       subaddressIndex: take
         .optional(take.u64)
         .describe(
-          "The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment.",
+          "The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment, except to repeat those that a restore has lost.",
         ),
     },
     result: { address: described(format, about.assignedAddress) },
@@ -104,6 +104,22 @@ export const addressList = {
 
 export const addressMethods = [
   ...defineAssignmentMethods(addressModel),
+  method("set_next_subaddress_index", "manage", {
+    isStrict: true,
+    summary: "Lets an account assign addresses sequentially again after a restore, starting at an index.",
+    params: {
+      accountId: take.code.describe(about.accountId),
+      nextSubaddressIndex: take.u64.describe(
+        "A number above every index that the account has ever assigned, including those of gift claims. All lower addresses count as assigned, so a number that is too high only skips some.",
+      ),
+    },
+    result: { account: described(accountModel, about.account) },
+    async run({ engine }, { accountId, nextSubaddressIndex }) {
+      const account = engine.account(accountId);
+      await account.setNextSubaddressIndex(nextSubaddressIndex);
+      return { account };
+    },
+  }),
   method("get_address", "read", {
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,

@@ -13,7 +13,7 @@ import {
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { CodedError, pause, systemClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
-import { NO_BLOCKS } from "@mobilecoin-ts/sdk/internal";
+import { isInvoiceIndex, NO_BLOCKS } from "@mobilecoin-ts/sdk/internal";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { keyImageOfGift, keyOfClaim } from "../../../engine/indexing/payment-ids.ts";
 import { toUnknownOutcome } from "../../../engine/payments/error-outcome.ts";
@@ -90,14 +90,12 @@ async function payClaim(claim: Claim, account: ServiceAccount, address?: PublicA
     const paid =
       earlier ?? (await recoverClaim(engine, claimant, code, output, address))?.outputs[0]?.recipient;
     if (paid === undefined || !addressesEqual(paid, address ?? paid)) throw unavailable("claimed");
-    // A restore can lose the assignment. Lower addresses are never skipped, because only the caller has their comments.
-    if (address === undefined && addressesEqual(paid, claimant.addressAt(claimant.nextSubaddressIndex)))
-      await claimant.assignAddress(giftLabel(payload));
     const { id: txoId, txOut, subaddressIndex = DEFAULT_SUBADDRESS } = await confirm(claim, ownerId);
-    const advice =
-      address === undefined && subaddressIndex > claimant.nextSubaddressIndex
-        ? `; its address is unassigned, so assign the addresses below index ${subaddressIndex} and repeat the claim`
-        : "";
+    const isAssigned =
+      address !== undefined || (await assignAgain(engine, claimant, subaddressIndex, giftLabel(payload)));
+    const advice = isAssigned
+      ? ""
+      : `; its address is unassigned, so assign the addresses below index ${subaddressIndex} and repeat the claim`;
     throw new SdkError(
       "GiftUnavailable",
       `your earlier claim received the gift, in output ${txoId}${advice}`,
@@ -116,6 +114,26 @@ async function payClaim(claim: Claim, account: ServiceAccount, address?: PublicA
   // The claim is paid, so it must succeed even if a view-only owner does not scan the output in time.
   const received = owner && (await waitFor(claim, () => findReceived(engine, txOut)).catch(() => undefined));
   return received?.id ?? txoIdOf(txOut);
+}
+
+/** Repeats an earlier claim's assignment, which the store may lack. Returns false if lower addresses must come first. */
+async function assignAgain(
+  { reads }: WalletEngine,
+  account: ServiceAccount,
+  index: bigint,
+  label: string,
+): Promise<boolean> {
+  if (isInvoiceIndex(index)) return true;
+  if (account.isNextIndexInDoubt) {
+    const assigned = await reads.findAddress(account.addressAt(index));
+    // Repeating a higher index leaves this one without a comment.
+    const isBlank = assigned?.comment === "" && account.namedAddresses === undefined;
+    if (assigned === undefined || isBlank) await account.assignAddress(label, index);
+    return true;
+  }
+  // Lower addresses are never skipped, because only the caller has their comments.
+  if (index === account.nextSubaddressIndex) await account.assignAddress(label);
+  return index < account.nextSubaddressIndex;
 }
 
 /** Claims a gift through an account's payment journal, which resubmits the claim until it is final. */
