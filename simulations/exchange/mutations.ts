@@ -49,6 +49,12 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "context.horizon.noteQuorum(blockCount);",
     "return;",
   ]),
+  // A keyless payment counts as reported although its client had closed the connection.
+  mutation("lost-response-counts", "wrongPayout", [
+    "engine/payments/keyless-payments.ts",
+    'if (response === "result") group.entries.delete(key);',
+    'if (response !== "error") group.entries.delete(key);',
+  ]),
   // A receipt is looked up in the ledger, although the service replaces a transaction that has lost its input.
   mutation("grpc-failed-but-paid", "wrongPayout", [
     "api/mobilecoind/calls/status-calls.ts",

@@ -48,6 +48,7 @@ const RECOVERIES = ["failovers", "restarts", "restores", "restores"] as const;
 /** The crashes that interrupt a sweep, as positions in a cycle of 16: a restart, a restore and a failover. */
 const SWEEP_CRASHES = [1, 6, 12];
 const MAX_CONCURRENT_WITHDRAWALS = 20;
+const MIN_IMPATIENT_WITHDRAWALS = 8;
 const CLOSING_BURST = 4;
 /** The number of abandoned treasury transactions in a run. The last one has this many inputs. */
 const TREASURY_BUILDS = 5;
@@ -157,6 +158,11 @@ export class Schedule {
       this.#spread(deposits, 1, async (random) => this.#deposit(random)),
       this.#spread(withdrawals, MAX_CONCURRENT_WITHDRAWALS, (random, i) =>
         this.#teller.withdraw(random, METHODS[(firstMethod + i) % METHODS.length]!),
+      ),
+      this.#spread(
+        Math.max(MIN_IMPATIENT_WITHDRAWALS, Math.ceil(withdrawals / 10)),
+        MAX_CONCURRENT_WITHDRAWALS,
+        (random) => this.#teller.withdraw(random, "impatient"),
       ),
       this.#spread(
         Math.max(CANCELLATIONS.length, Math.ceil(withdrawals / 10)),

@@ -44,21 +44,18 @@ export async function sendOnce(
   world: World,
   api: ApiClient,
   call: Call,
-  { from, to, amount: { value, tokenId } }: SinglePayment,
+  payment: SinglePayment,
 ): Promise<Receipt> {
   if (call === "payAddressCode") {
-    const path = `${gatewayPath(world, { party: HOT, subaddress: from })}/pay-address-code`;
-    const body = JSON.stringify({ receiver_b58_address_code: b58(to), value: String(value) });
-    const receipts = gatewayReceipts.parse(JSON.parse(await api.gateway(path, body)));
-    const { key_images: keyImages, tombstone } = receipts.sender_tx_receipt;
-    const [{ tx_public_key: publicKey, tx_out_hash: txOutHash }] = receipts.receiver_tx_receipt_list;
-    return { keyImages, tombstone, publicKey, txOutHash };
+    const { path, body } = describeGatewayCall(world, payment);
+    return readGatewayReceipt(await api.gateway(path, body));
   }
+  const { from, to, amount } = payment;
   const request = {
     senderMonitorId: world.monitorId(HOT),
     senderSubaddress: BigInt(from),
-    tokenId,
-    outlayList: [{ value, receiver: addressToApi(to) }],
+    tokenId: amount.tokenId,
+    outlayList: [{ value: amount.value, receiver: addressToApi(to) }],
   };
   const response = await api.grpc((client, options) => client.sendPayment(request, options));
   const {
@@ -73,4 +70,18 @@ export async function sendOnce(
     publicKey: receiver.txPublicKey.data,
     txOutHash: receiver.txOutHash,
   };
+}
+
+export function describeGatewayCall(world: World, { from, to, amount }: SinglePayment) {
+  return {
+    path: `${gatewayPath(world, { party: HOT, subaddress: from })}/pay-address-code`,
+    body: JSON.stringify({ receiver_b58_address_code: b58(to), value: String(amount.value) }),
+  };
+}
+
+export function readGatewayReceipt(response: string): Receipt {
+  const receipts = gatewayReceipts.parse(JSON.parse(response));
+  const { key_images: keyImages, tombstone } = receipts.sender_tx_receipt;
+  const [{ tx_public_key: publicKey, tx_out_hash: txOutHash }] = receipts.receiver_tx_receipt_list;
+  return { keyImages, tombstone, publicKey, txOutHash };
 }

@@ -5,6 +5,7 @@ import type { Location, Order } from "../world/records.ts";
 import type { World } from "../world/world.ts";
 import { deposit } from "./depositors.ts";
 import type { GuideProgram, Story } from "./guide-program.ts";
+import { payImpatiently } from "./impatient-payments.ts";
 import {
   cancelWithKey,
   type KeyedPayment,
@@ -28,8 +29,8 @@ export const METHODS = [
   ...["sendPayment", "payAddressCode"],
 ] as const;
 
-/** The method `program` leaves the withdrawal to the guide's program. */
-type Method = (typeof METHODS)[number] | "program";
+/** The method `program` leaves the withdrawal to the guide's program, and `impatient` to a client that closes its connection. */
+type Method = (typeof METHODS)[number] | "program" | "impatient";
 
 /** The ways in which a withdrawal is cancelled. The guide's program handles all but `api`. */
 export const CANCELLATIONS = [
@@ -185,6 +186,7 @@ export class Teller {
     if (method === "grpc") return payByGrpc(world, single);
     if (method === "sendPayment" || method === "payAddressCode")
       return payAndTrack(world, random, method, single);
+    if (method === "impatient") return payImpatiently(world, random, single);
     if (method === "gateway") return payByGateway(world, single);
     if (method === "elsewhere") return payElsewhere(world, single);
     if (method === "offline") return payOffline(world, single);

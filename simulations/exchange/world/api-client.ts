@@ -162,7 +162,7 @@ export async function attempt<T>(request: Promise<T>): Promise<T | ApiError> {
   }
 }
 
-function throwIfFailure(json: unknown): void {
+export function throwIfFailure(json: unknown): void {
   const error = failure.safeParse(json).data?.error;
   if (error !== undefined)
     throw new ApiError(
@@ -173,7 +173,7 @@ function throwIfFailure(json: unknown): void {
     );
 }
 
-function mobilecoindError(message: string, headers: Headers): ApiError {
+export function mobilecoindError(message: string, headers: Headers): ApiError {
   return new ApiError(
     /^(\w+):/.exec(message)?.[1] ?? "Failed",
     message,

@@ -249,7 +249,7 @@ export interface Methods {
        */
       spend_subaddress?: string;
       /**
-       * The key that identifies the payment. Each key pays at most once from each account. Without one, a retry pays again.
+       * The key that identifies the payment. Each key pays at most once from each account. Without one, a retry can pay again.
        */
       idempotency_key?: string;
       /**

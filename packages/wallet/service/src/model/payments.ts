@@ -4,6 +4,7 @@ import type { Amount, BlockIndex, Tx, TxOut } from "@mobilecoin-ts/transaction";
 import type { UnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import type { FAILURE_REASONS } from "./failure-reasons.ts";
 import type { Page } from "./page.ts";
+import type { Requester } from "./requester.ts";
 import type { Txo } from "./txos.ts";
 
 export interface ServiceOrder {
@@ -132,6 +133,8 @@ export type OrderMemo =
 export interface SubmitOptions {
   readonly comment?: string;
   readonly signal?: AbortSignal;
+  /** @internal The client of a `pay` call. If it misses a keyless payment's result, its repeat is rejected. */
+  readonly requester?: Requester;
   /** The transaction that `submit` must send. Defaults to the payment's newest one. */
   readonly tx?: Tx;
   /** Checks the transaction that `submit` is about to send, unless the payment is already pending. */

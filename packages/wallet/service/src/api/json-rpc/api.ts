@@ -4,10 +4,12 @@ import { type Counter, type Logger, silentLogger } from "@mobilecoin-ts/service"
 import { errorLocation, HttpError, parseJsonDocument } from "@mobilecoin-ts/service/http";
 import type { Caller, Guard } from "../../guard/guard.ts";
 import type { WalletEngine } from "../../model/engine.ts";
+import type { Requester } from "../../model/requester.ts";
 import { describeExcluded, isLedgerCall } from "../shared/ledger-only.ts";
 import { isIdempotencyKeyName } from "../shared/restricting-names.ts";
 import type { Members } from "../shared/unknown-fields.ts";
 import { formatJsonLine, isJsonText, type Json, type JsonText } from "../shared/values/json.ts";
+import type { WatchedResponse } from "../shared/watch-response.ts";
 import { errorResponse, RpcError } from "./error.ts";
 import { WALLET_DISABLED } from "./full-service-errors.ts";
 import type { Method } from "./method.ts";
@@ -39,6 +41,13 @@ export interface ApiOptions {
 export interface ApiResponse<Body = ResponseBody> {
   readonly status: number;
   readonly body: Body;
+}
+
+/** The parts of an HTTP request that all calls in its body share. */
+interface Exchange {
+  readonly caller: Caller;
+  readonly outsideBody: Members;
+  readonly watch: (() => WatchedResponse) | undefined;
 }
 
 const MAX_BATCH = 1000;
@@ -78,8 +87,16 @@ export class JsonRpcApi {
   /**
    * Handles a request, or a batch of requests in order. Never rejects, but reading a long body can. In that case, or if
    * the caller stops reading, the rest of a batch is not handled.
+   *
+   * @param watch Returns the connection that will carry the response. Each call must return the same object.
    */
-  async answer(text: string, caller: Caller, outsideBody: Members = []): Promise<ApiResponse> {
+  async answer(
+    text: string,
+    caller: Caller,
+    outsideBody: Members = [],
+    watch?: Exchange["watch"],
+  ): Promise<ApiResponse> {
+    const exchange = { caller, outsideBody, watch };
     let requests: Document;
     try {
       requests = parseJsonDocument(text, this.#options.isLedgerOnly ? MAX_LEDGER_ELEMENTS : MAX_ELEMENTS);
@@ -89,26 +106,32 @@ export class JsonRpcApi {
         {},
       );
     }
-    if (!Array.isArray(requests)) return this.#handleRequest(requests, caller, outsideBody);
+    if (!Array.isArray(requests)) return this.#handleRequest(requests, exchange);
     if (requests.length === 0 || requests.length > MAX_BATCH) {
       const reason = `a batch must have 1 to ${MAX_BATCH} requests, but this one has ${requests.length}`;
       return this.#rejection(new RpcError("InvalidRequest", reason), {});
     }
-    return { status: 200, body: await readAhead(this.#handleBatch(requests, caller, outsideBody)) };
+    return { status: 200, body: await readAhead(this.#handleBatch(requests, exchange)) };
   }
 
-  async *#handleBatch(requests: readonly Document[], caller: Caller, outsideBody: Members): JsonText {
+  async *#handleBatch(requests: readonly Document[], exchange: Exchange): JsonText {
     for (const [i, request] of requests.entries()) {
-      const { body } = await this.#handleRequest(request, caller, outsideBody);
+      const { body } = await this.#handleRequest(request, exchange);
       yield i === 0 ? "[" : ",";
       yield* typeof body === "string" ? [body] : body;
     }
     yield "]";
   }
 
-  async #handleRequest(request: Document, caller: Caller, outsideBody: Members): Promise<ApiResponse> {
+  async #handleRequest(request: Document, { caller, outsideBody, watch }: Exchange): Promise<ApiResponse> {
     const known: { id?: Json; method?: string } = {};
     let spending: SpendingRequest | undefined;
+    let hasFailed = false;
+    const watchRequester = (): Requester | undefined => {
+      if (watch === undefined) return undefined;
+      const { gone, isWritten } = watch();
+      return { gone, response: isWritten.then((is) => (is ? (hasFailed ? "error" : "result") : "lost")) };
+    };
     try {
       if (!isObject(request)) throw new RpcError("InvalidRequest", "a request must be a JSON object");
       known.id = idOf(request.get("id"));
@@ -126,7 +149,7 @@ export class JsonRpcApi {
         throw misplacedKeyError();
       const engine = await this.#admit(caller, method, request.get("params"));
       spending.engine = engine;
-      const context = { engine, facts: this.#options.facts, logger: this.#logger };
+      const context = { engine, facts: this.#options.facts, logger: this.#logger, watchRequester };
       const result = await method.call(context, request.get("params") ?? undefined, outside);
       const body = isJsonText(result)
         ? await readAhead(wrapResult(name, result, known.id))
@@ -134,6 +157,7 @@ export class JsonRpcApi {
       this.#logger.debug({ method: name }, "call succeeded");
       return { status: 200, body };
     } catch (error) {
+      hasFailed = true;
       return this.#rejection(
         error,
         known,

@@ -2,6 +2,7 @@ import type { Logger } from "@mobilecoin-ts/service";
 import { z } from "zod";
 import type { Scope } from "../../guard/api-key.ts";
 import type { WalletEngine } from "../../model/engine.ts";
+import type { Requester } from "../../model/requester.ts";
 import {
   isIdempotencyKeyName,
   isPaymentColumn,
@@ -37,6 +38,8 @@ export interface MethodContext {
   readonly facts: ServiceFacts;
   /** The logger for the names of unknown parameters. */
   readonly logger: Logger;
+  /** Starts watching the client's connection. Returns undefined for a call that has none. */
+  readonly watchRequester?: () => Requester | undefined;
 }
 
 interface DescribedParameter {

@@ -55,6 +55,7 @@ import { receivedTxo } from "../views/txo-views.ts";
 import type { AccountWallet } from "../wallet/account-wallet.ts";
 import { type CancelContext, Cancellation, type KeyState } from "./cancellation.ts";
 import { findFailedInBackup, hasPayees, requireNotFailedInBackup } from "./failed-in-backup.ts";
+import { KeylessPayments } from "./keyless-payments.ts";
 import { deferUncertainConflict } from "./missing-addresses.ts";
 import { toNotSynced } from "./not-synced.ts";
 import { walletOrderOf } from "./order-options.ts";
@@ -95,11 +96,13 @@ export abstract class AccountPayments implements Spender {
   readonly #context: PaymentsContext;
   readonly #logs: PaymentLogs;
   readonly #calls: SpendingCalls;
+  readonly #keyless: KeylessPayments;
 
   constructor(context: PaymentsContext) {
     this.#context = context;
     this.#logs = new PaymentLogs(context, this);
     this.#calls = new SpendingCalls(context, this, this.#logs);
+    this.#keyless = new KeylessPayments(context, this, this.#logs, this.#calls);
   }
 
   abstract isTracked(index: bigint): boolean;
@@ -138,11 +141,18 @@ export abstract class AccountPayments implements Spender {
     });
   }
 
-  async pay(
-    order: ServiceOrder,
-    { comment = order.comment, signal }: SubmitOptions = {},
-  ): Promise<TransactionLog> {
+  async pay(order: ServiceOrder, options: SubmitOptions = {}): Promise<TransactionLog> {
+    const { requester, signal } = options;
     const call = identify(order);
+    const pay = () => this.#pay(order, call, options);
+    return requester === undefined ? pay() : this.#keyless.run(order, call, requester, signal, pay);
+  }
+
+  #pay(
+    order: ServiceOrder,
+    call: Call,
+    { comment = order.comment, signal }: SubmitOptions,
+  ): Promise<TransactionLog> {
     const { idempotencyKey, isFirstRequest } = call;
     return this.#calls.run(call, async (stopped) => {
       using _hold = this.#hold(idempotencyKey);

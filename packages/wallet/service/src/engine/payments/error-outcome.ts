@@ -115,8 +115,9 @@ export function hasUnknownOutcome(error: unknown): boolean {
 
 /** Returns whether an API must report `OutcomeUnknown`, because the reference's name for an error would invite a second payment. */
 export function wouldMislead({ code, data }: CodedError<string>): boolean {
-  // The reference has no name for a reused key.
-  if (data.outcome !== "unknown" || code === "IdempotencyKeyReused") return false;
+  // The reference has no name for a reused key or a repeated payment.
+  if (data.outcome !== "unknown" || code === "IdempotencyKeyReused" || code === "RepeatedPayment")
+    return false;
   return !isUnsent(data.uncertainty) || FINAL_CODES.has(code);
 }
 

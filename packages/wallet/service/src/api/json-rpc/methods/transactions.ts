@@ -2,6 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { canSign } from "../../../engine/payments/account-payments.ts";
 import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
 import type { TransactionLog, WalletEngine } from "../../../model/engine.ts";
+import type { Requester } from "../../../model/requester.ts";
 import * as about from "../../shared/values/descriptions.ts";
 import {
   bool,
@@ -124,9 +125,10 @@ export async function buildSigned({ account, order }: AccountOrder): Promise<Sig
 export async function buildAndSubmit(
   { account, order }: AccountOrder,
   comment: string | undefined,
+  requester: Requester | undefined,
 ): Promise<{ readonly transactionLog: TransactionLog; readonly txProposal: SignedTransaction | undefined }> {
   if (!canSign(account)) throw viewOnly();
-  const log = await account.pay(order, known({ comment }));
+  const log = await account.pay(order, known({ comment, requester }));
   // The transaction has left, so an error would invite the caller to pay again. The log alone is a complete result.
   const built = await account.describe(log.id).catch(() => undefined);
   return { transactionLog: built?.log ?? log, txProposal: built?.tx && { ...built, tx: built.tx } };
@@ -164,9 +166,9 @@ export const transactionMethods = [
       transactionLog: described(transactionLogModel, about.sentLog),
       txProposal: described(nullable(txProposalModel), about.sentProposal),
     },
-    async run({ engine }, { comment, ...params }) {
+    async run({ engine, watchRequester }, { comment, ...params }) {
       const order = await readPaymentOrder(engine, params);
-      return buildAndSubmit(order, comment);
+      return buildAndSubmit(order, comment, watchRequester?.());
     },
   }),
   method("build_and_submit_sweep", "submit", {

@@ -10,6 +10,7 @@ import {
 import { callerOf } from "../../shared/caller.ts";
 import { listOutsideBody } from "../../shared/unknown-fields.ts";
 import { formatJsonLine, type JsonText } from "../../shared/values/json.ts";
+import { type WatchedResponse, watchResponse } from "../../shared/watch-response.ts";
 import type { JsonRpcApi } from "../api.ts";
 import { helpText, openRpcDocument } from "../description.ts";
 
@@ -29,7 +30,12 @@ export function addApiRoutes(app: HttpApp, path: string, api: JsonRpcApi, versio
     if (rejection !== undefined) return sendJson(c, rejection.status, rejection.body);
     requireJsonType(request);
     const text = await readText(request, MAX_BODY_BYTES);
-    const { status, body } = await api.answer(text, caller, listOutsideBody(request));
+    let watched: WatchedResponse | undefined;
+    const watch = () => {
+      watched ??= watchResponse(c.env.outgoing);
+      return watched;
+    };
+    const { status, body } = await api.answer(text, caller, listOutsideBody(request), watch);
     if (typeof body === "string") return sendJson(c, status, body);
     await sendChunks(c.env.outgoing, body);
     return RESPONSE_SENT;

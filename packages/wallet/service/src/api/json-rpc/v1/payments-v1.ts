@@ -148,10 +148,11 @@ export const paymentMethodsV1 = [
       transactionLog: described(transactionLogV1Model, about.sentLog),
       txProposal: described(nullable(txProposalV1Model), about.sentProposal),
     },
-    async run({ engine }, { comment, ...params }) {
+    async run({ engine, watchRequester }, { comment, ...params }) {
       const { transactionLog, txProposal } = await buildAndSubmit(
         await paymentOrder(engine, params),
         comment,
+        watchRequester?.(),
       );
       return { transactionLog: await submittedLog(engine, transactionLog), txProposal };
     },

@@ -9,6 +9,7 @@ import type {
   OrderMemo,
   ServiceAccount,
   ServiceOrder,
+  SubmitOptions,
   TransactionLog,
   WalletEngine,
 } from "../../../model/engine.ts";
@@ -32,6 +33,7 @@ import type { Daemon, OpenDaemon } from "../daemon.ts";
 import { isWatched, type Monitor } from "../monitor.ts";
 import { unspentOutputs } from "../monitor-outputs.ts";
 import { payingEngine } from "../paying-engine.ts";
+import { withRequester } from "../watch-requester.ts";
 import { call, rpc } from "./calls.ts";
 import { parseAddressCode } from "./code-calls.ts";
 
@@ -61,11 +63,11 @@ async function send(
     ? await daemon.keyedPayments.run(() =>
         payOnce(open, payer, monitor, options, outlays, memo, deadline.signal),
       )
-    : await pay(
-        payer.account(monitor.accountId),
-        createOrder(options, outlays, memo),
-        outlays,
-        deadline.signal,
+    : await withRequester(context, deadline.signal, (requester) =>
+        pay(payer.account(monitor.accountId), createOrder(options, outlays, memo), outlays, {
+          signal: deadline.signal,
+          requester,
+        }),
       );
   return { ...receiptsToApi(proposal), txProposal: txProposalToApi(proposal) };
 }
@@ -135,9 +137,9 @@ async function pay(
   account: ServiceAccount,
   order: ServiceOrder,
   outlays: readonly Outlay[],
-  signal: AbortSignal,
+  options: SubmitOptions,
 ): Promise<TxProposal> {
-  const log = await account.pay(order, { signal });
+  const log = await account.pay(order, options);
   return proposalOf(account, log, outlays).catch((error: unknown) => {
     throw toUnknownOutcome(error, log);
   });

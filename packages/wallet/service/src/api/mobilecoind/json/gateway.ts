@@ -18,6 +18,7 @@ import { createRestrictionCheck, mentionsIdempotencyKey } from "../../shared/res
 import { type ServiceServerOptions, startServiceServer } from "../../shared/service-server.ts";
 import { listOutsideBody } from "../../shared/unknown-fields.ts";
 import { formatJsonLine } from "../../shared/values/json.ts";
+import { watchResponse } from "../../shared/watch-response.ts";
 import { chooseGuard } from "../admit-calls.ts";
 import { type MobilecoindClient, PathValues, type Route } from "./route.ts";
 import { accountRoutes } from "./routes/account-routes.ts";
@@ -94,7 +95,9 @@ export async function startMobilecoindJson(options: MobilecoindJsonOptions): Pro
         const problem = hasKey ? NO_IDEMPOTENCY_KEYS : findRejected(body, outside);
         if (problem !== undefined) throw new HttpError("InvalidField", problem);
         const daemon = typeof client === "function" ? client(caller.apiKey) : client;
-        const result = await route.answer(daemon, new PathValues(c.req.param()), body);
+        // mobilecoind must learn that a payment's result will not reach the client, so that it rejects a repeat.
+        const callOptions = route.outcome === undefined ? {} : { signal: watchResponse(c.env.outgoing).gone };
+        const result = await route.answer(daemon, new PathValues(c.req.param()), body, callOptions);
         return sendJson(c, 200, formatJsonLine(result));
       } catch (error) {
         if (error instanceof HttpError && route.outcome !== undefined)

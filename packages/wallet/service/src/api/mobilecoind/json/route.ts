@@ -1,4 +1,4 @@
-import type { Client } from "@connectrpc/connect";
+import type { CallOptions, Client } from "@connectrpc/connect";
 import type { PaymentOutcome } from "@mobilecoin-ts/sdk";
 import { u64String, validate } from "@mobilecoin-ts/service/http";
 import type { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
@@ -46,9 +46,15 @@ export interface Route {
   /**
    * Handles a request and returns the JSON response.
    *
+   * @param options The options for a call that builds and sends a payment, which must end if the client disconnects.
    * @throws HttpError `InvalidField` for an invalid path or body; ConnectError if the call fails
    */
-  readonly answer: (client: MobilecoindClient, values: PathValues, body: unknown) => Promise<Json>;
+  readonly answer: (
+    client: MobilecoindClient,
+    values: PathValues,
+    body: unknown,
+    options: CallOptions,
+  ) => Promise<Json>;
 }
 
 /** Defines a route that takes no body. */
@@ -66,7 +72,12 @@ export function posted<Body, Result>(
   path: string,
   body: z.ZodType<Body>,
   result: z.ZodType<Result>,
-  call: (client: MobilecoindClient, body: Body, values: PathValues) => Promise<NoInfer<Result> | undefined>,
+  call: (
+    client: MobilecoindClient,
+    body: Body,
+    values: PathValues,
+    options: CallOptions,
+  ) => Promise<NoInfer<Result> | undefined>,
   outcome?: PaymentOutcome,
 ): Route {
   return {
@@ -74,7 +85,8 @@ export function posted<Body, Result>(
     path,
     body,
     outcome,
-    answer: async (client, values, json) => encode(result, await call(client, validate(body, json), values)),
+    answer: async (client, values, json, options) =>
+      encode(result, await call(client, validate(body, json), values, options)),
   };
 }
 

@@ -118,7 +118,7 @@ export const tombstoneParameter =
 export const maxSpendableValue =
   "The value above which an output is not selected as an input, in smallest units. Default: no limit.";
 export const keyParameter =
-  "The key that identifies the payment. Each key pays at most once from each account. Without one, a retry pays again.";
+  "The key that identifies the payment. Each key pays at most once from each account. Without one, a retry can pay again.";
 export const minBlockIndex = "The lowest `submitted_block_index` to include.";
 export const maxBlockIndex = "The highest `submitted_block_index` to include.";
 export const isCancelRequested =

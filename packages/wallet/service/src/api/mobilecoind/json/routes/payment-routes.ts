@@ -51,16 +51,18 @@ export const paymentRoutes: readonly Route[] = [
     `${SUBADDRESS}/build-and-submit`,
     inputChoice.extend({ request_data: requestedJson }),
     receiptsJson,
-    (client, body, values) =>
-      paid(client.sendPayment({ ...senderOf(values, body), outlayList: [outlayOf(body.request_data)] })),
+    (client, body, values, options) =>
+      paid(
+        client.sendPayment({ ...senderOf(values, body), outlayList: [outlayOf(body.request_data)] }, options),
+      ),
     "unpaid",
   ),
   posted(
     `${SUBADDRESS}/pay-address-code`,
     inputChoice.extend({ receiver_b58_address_code: z.string(), value: u64Text }),
     receiptsJson,
-    (client, { receiver_b58_address_code: receiverB58Code, value: amount, ...choice }, values) =>
-      paid(client.payAddressCode({ ...senderOf(values, choice), receiverB58Code, amount })),
+    (client, { receiver_b58_address_code: receiverB58Code, value: amount, ...choice }, values, options) =>
+      paid(client.payAddressCode({ ...senderOf(values, choice), receiverB58Code, amount }, options)),
     "unpaid",
   ),
   posted(
