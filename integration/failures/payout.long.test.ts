@@ -98,7 +98,8 @@ test("a run that was paid without Fog does not continue over Fog", async () => {
   const file = join(directory, "mixed.csv");
   const recipient = AccountKey.random();
   const first = await countOutputs();
-  const save = (id: string) => writeFileSync(file, `id,address,amount\n${id},${formatAddress(recipient)},1`);
+  const save = (id: string) =>
+    writeFileSync(file, `id,address,amount (MOB)\n${id},${formatAddress(recipient)},1`);
   save("2027-03");
   await run("payout", file, "--from", "plain", "--run", "mixed");
   save("Mar-27");
@@ -145,7 +146,8 @@ test.each([
       const text = lines.join(random.pick(["\n", "\r\n"]));
       const encoding = random.pick(["utf8", "latin1", "utf16le"] as const);
       writeFileSync(file, encoding === "utf16le" ? `\uFEFF${text}` : text, encoding);
-      return ["payout", file, "--from", account, "--run", `seed-${SEED}`];
+      const flags = encoding === "latin1" ? ["--encoding", "windows-1252"] : [];
+      return ["payout", file, "--from", account, "--run", `seed-${SEED}`, "--token", "MOB", ...flags];
     };
     const first = await countOutputs();
     let machine = createMachine();

@@ -154,7 +154,7 @@ export async function payOut(ledger: MemoryLedger, lines: readonly string[]): Pr
   using directory = mkdtempDisposableSync(join(tmpdir(), "payout-"));
   const file = join(directory.path, "wages.csv");
   writeFileSync(file, lines.join("\n"));
-  const words = ["payout", file, "--from", "devnet-0", "--run", "Wages-2027.03", "--json"];
+  const words = ["payout", file, "--from", "devnet-0", "--run", "Wages-2027.03", "--token", "MOB", "--json"];
   const { rows } = z
     .object({ rows: z.array(z.object({ idempotencyKey: z.string(), status: z.string() })) })
     .parse(JSON.parse(await runCommand(words, { dataDir: directory.path, ledger })));

@@ -200,7 +200,7 @@ async function interruptPayout(directory: string, { dataDir, ledger }: Devnet): 
       return { accepted: false, result: "InvalidRangeProof", message: "the recorder stops the payout" };
     },
   };
-  const words = ["payout", join(directory, file), "--from", account, "--run", run];
+  const words = ["payout", join(directory, file), "--from", account, "--run", run, "--token", "MOB"];
   await runCommand(words, { dataDir, ledger: failing }).catch((error: unknown) => {
     if (!isKilled) throw error;
   });

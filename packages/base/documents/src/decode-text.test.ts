@@ -77,6 +77,12 @@ describe("decodeText", () => {
     expect(errorOf(utf8("aé").subarray(0, 2)).place).toEqual({ line: 1, column: 2 });
   });
 
+  it("uses the specified encoding, unless the file has a BOM", () => {
+    expect(decodeText(Uint8Array.of(0x80, 0xe9), { encoding: "windows-1252" })).toBe("€é");
+    expect(decodeText(utf8("\uFEFF€é"), { encoding: "windows-1252" })).toBe("€é");
+    expect(errorOf(Uint8Array.of(0x0a, 0x89), { encoding: "shift_jis" }).place.line).toBe(2);
+  });
+
   it("rejects input that exceeds the size limit", () => {
     expect(decodeText(utf8("abcd"), { maxBytes: 4 })).toBe("abcd");
     expect(errorOf(utf8("abcde"), { maxBytes: 4, name: "phrase.txt" })).toMatchObject({

@@ -9,18 +9,23 @@ export interface TextOptions {
   readonly maxBytes?: number | undefined;
 }
 
+interface DecodeOptions extends TextOptions {
+  /** The encoding of a file without a byte order mark, as a label that `TextDecoder` accepts. Defaults to UTF-8. */
+  readonly encoding?: string | undefined;
+}
+
 export const MAX_TEXT_BYTES = 64 * 1024 * 1024;
 
 /**
- * Decodes a text file that is UTF-8, or UTF-16 with a byte order mark (BOM). Removes the BOM and preserves line endings.
+ * Decodes a text file in the encoding of its byte order mark (BOM), or else in `encoding`. Removes the BOM and preserves line endings.
  *
  * @throws DocumentError `Malformed` with the position of the first invalid character, or `LimitExceeded`.
  */
-export function decodeText(bytes: Uint8Array, options: TextOptions = {}): string {
-  const { name, maxBytes = MAX_TEXT_BYTES } = options;
+export function decodeText(bytes: Uint8Array, options: DecodeOptions = {}): string {
+  const { name, encoding = "utf-8", maxBytes = MAX_TEXT_BYTES } = options;
   if (bytes.length > maxBytes) throw tooLong(maxBytes, name);
 
-  const decoder = new TextDecoder(getBOMEncoding(bytes) ?? "utf-8", { fatal: true });
+  const decoder = new TextDecoder(getBOMEncoding(bytes) ?? encoding, { fatal: true });
   let text: string;
   try {
     text = decoder.decode(bytes);

@@ -10,7 +10,7 @@ import type { PayoutOptions } from "./run-payout.ts";
 export function addPayoutCommand(program: Command, context: CommandContext): void {
   const payout = addWalletOptions(program.command("payout"))
     .description("pay each row of a CSV file at most once")
-    .argument("<file>", "CSV file with the columns address and amount, and optionally id, token and name")
+    .argument("<file>", "CSV file with the columns address, amount and token, and optionally id and name")
     .requiredOption("--from <account>", "account to pay from")
     .requiredOption(
       "--run <name>",
@@ -19,8 +19,13 @@ export function addPayoutCommand(program: Command, context: CommandContext): voi
     )
     .option(
       "--token <token>",
-      "token symbol or id for rows that do not specify a token (default: MOB)",
+      "token symbol or id for rows that do not state a token, in a file without a title or unknown columns",
       parseToken,
+    )
+    .option(
+      "--encoding <name>",
+      "encoding of a file without a byte order mark, such as windows-1252 or shift_jis (default: utf-8)",
+      parseEncoding,
     )
     .addOption(
       new Option(
@@ -39,7 +44,8 @@ export function addPayoutCommand(program: Command, context: CommandContext): voi
       "write the status and receipt of each row here (default: wages.RUN.result.csv for wages.csv)",
     )
     .addOption(maxFeeOption())
-    .addOption(yesOption());
+    .addOption(yesOption())
+    .option("--allow-repeats", "with --yes, pay even if rows appear to repeat earlier payments");
   addOverwriteOption(payout)
     .addHelpText(
       "after",
@@ -53,6 +59,16 @@ export function addPayoutCommand(program: Command, context: CommandContext): voi
       (await import("./run-payout.ts")).runPayout(context, file, options),
     );
   rejectRepeatedOptions(payout);
+}
+
+function parseEncoding(label: string): string {
+  try {
+    return new TextDecoder(label).encoding;
+  } catch {
+    throw new InvalidArgumentError(
+      "Expected an encoding such as utf-8, windows-1252, windows-1251, macintosh or shift_jis.",
+    );
+  }
 }
 
 /** Accepts only names that every terminal and keyboard produces in the same way. */

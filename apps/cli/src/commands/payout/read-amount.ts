@@ -1,7 +1,7 @@
 import { formatDecimal } from "@mobilecoin-ts/documents/internal";
 import { type Amount, parseTokenAmount, type Token } from "@mobilecoin-ts/sdk";
 import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
-import { quoteCell, RowError } from "./row-problems.ts";
+import { NEVER_CONVERTS, quoteCell, RowError } from "./row-problems.ts";
 
 export type DecimalSeparator = "point" | "comma";
 
@@ -17,7 +17,7 @@ export function readToken(text: string, network: TokenSource): bigint {
   const unit = findUnit(text, network);
   if (unit !== undefined) return unit.id;
   throw new RowError(
-    `unknown token ${quoteCell(text)}; expected MOB, eUSD, a symbol that the network lists, or a token id`,
+    `unknown token ${quoteCell(text)}; expected MOB, eUSD, a symbol that the network lists, or a token id, because ${NEVER_CONVERTS}`,
   );
 }
 

@@ -5,8 +5,8 @@
 import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { containsAddress } from "./find-addresses.ts";
-import { adviseConversion, findHeadingUnits } from "./find-units.ts";
-import { quoteCell } from "./row-problems.ts";
+import { findHeadingUnits } from "./heading-units.ts";
+import { NEVER_CONVERTS, quoteCell } from "./row-problems.ts";
 
 const COLUMNS = ["id", "address", "amount", "token", "name"] as const;
 const MAX_SHOWN_HEADINGS = 20;
@@ -188,13 +188,16 @@ function readTokens(
   network: TokenSource,
 ): readonly string[] {
   const suffix = HEADINGS.amount.exec(normalize(heading))?.groups?.unit;
-  if (suffix !== undefined && findUnit(suffix, network) !== undefined) return [suffix];
+  const token = findUnit(suffix ?? "", network);
+  if (token !== undefined) return [token.symbol];
   const units = findHeadingUnits(heading, network);
   const other = units.find(({ kind }) => kind !== "token");
   if (other !== undefined) {
     throw new CliError(
       `row ${row}: the heading of the amounts contains ${quoteCell(other.text)}, which is not a token; expected MOB, eUSD or a symbol that the network lists`,
-      { advice: adviseConversion() },
+      {
+        advice: `${NEVER_CONVERTS}; if that is their unit, convert them to a token and write that token instead; only if it is not, remove that text`,
+      },
     );
   }
   if (suffix !== undefined && options.amountColumn === undefined) {

@@ -7,21 +7,20 @@ const MOB = 10n ** 12n;
 const createAddress = () =>
   encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
 const [ann, ben] = [createAddress(), createAddress()];
-const CLEAN = `id,name,address,amount\n7,Renée,${ann},1250.5\nb-2,Ben,${ben},0.125\n`;
+const CLEAN = `id,name,address,amount (MOB)\n7,Renée,${ann},1250.5\nb-2,Ben,${ben},0.125\n`;
 
 const read = (content: string | Uint8Array, options?: ListOptions) =>
   parseList(Buffer.from(content), options).rows;
 const readPayments = (content: string | Uint8Array) =>
   new Map(read(content).map(({ identity, to, amount }) => [identity, { to, amount }]));
 const readOne = (amount: string, options?: ListOptions) =>
-  read(`address;amount\n${ann};${amount}`, options)[0]?.amount;
+  read(`address;amount (MOB)\n${ann};${amount}`, options)[0]?.amount;
 
 describe("a saved list has the same payments", () => {
   test.each<[string, string | Uint8Array]>([
     ["UTF-8 with a BOM and CRLF", `\uFEFF${CLEAN.replaceAll("\n", "\r\n")}`],
     ["a repeated BOM", `\uFEFF\uFEFF${CLEAN.replace("id", '"id"')}`],
     ["CR line endings", CLEAN.replaceAll("\n", "\r")],
-    ["Windows-1252", Buffer.from(CLEAN, "latin1")],
     ["UTF-16 with tabs", Buffer.from(`\uFEFF${CLEAN.replaceAll(",", "\t")}`, "utf16le")],
     ["semicolons and decimal commas", `sep=;\n${CLEAN.replaceAll(",", ";").replaceAll(".", ",")}`],
     ["quoted cells", CLEAN.replace(/[^,\n]+/g, '"$&"')],
@@ -35,7 +34,7 @@ describe("a saved list has the same payments", () => {
 });
 
 test("identifies a row without an id by its decoded address and token", () => {
-  expect(readPayments(`address,amount\nmob:///b58/${ann},1`)).toEqual(
+  expect(readPayments(`address,amount (MOB)\nmob:///b58/${ann},1`)).toEqual(
     readPayments(`address,amount\n${ann},1 MOB`),
   );
   expect(read(`address,amount,token\n${ann},1,MOB\n${ann},1,1`)).toHaveLength(2);
@@ -75,41 +74,44 @@ test.each<[string, string | Uint8Array, RegExp]>([
   ["a comma that fills another column", `address,amount,note\n${ann},12,50`, /row 2: .*"12" or "12,50"/],
   ["a truncated row", `address,amount,name\n${ann},12`, /row 2: expected 3 cells/],
   ["an open quote", `Title\naddress,amount\n\n"${ann},1\n${ben},2`, /row 4: a quotation mark/],
-  ["a row below a title with a line break", `"Wages\nMarch",\n\naddress,amount\n${ann},0`, /^row 4: /],
-  ["a repeated recipient", `address,amount\n${ann},1\n${ann},2`, /row 3: row 2 has the same address/],
-  ["a repeated id", `id,address,amount\n01,${ann},1\n1,${ben},2`, /row 3: .* already used in row 2/],
-  ["bad ids", `id,address,amount\né,${ann},1\n,${ben},2`, /row 2: .*ASCII.*\nrow 3: the id is missing/],
+  ["a row below a title with a line break", `"Wages\nMarch",\n\naddress,amount (MOB)\n${ann},0`, /^row 4: /],
+  ["a repeated recipient", `address,amount (MOB)\n${ann},1\n${ann},2`, /row 3: row 2 has the same address/],
+  ["a repeated id", `id,address,amount (MOB)\n01,${ann},1\n1,${ben},2`, /row 3: .* already used in row 2/],
+  ["bad ids", `id,address,amount (MOB)\né,${ann},1\n,${ben},2`, /row 2: .*ASCII.*\nrow 3: the id is missing/],
   ["a total", `address,amount\n${ann},1\n,1`, /row 3: the address is missing/],
   ["a damaged address", `address,amount\n${ann.slice(1)},1`, /row 2: the address is not/],
   ["conflicting tokens", `address,amount,currency\n${ann},1 MOB,eUSD`, /row 2: expected one token/],
   ["a missing token", `address,amount,token\n${ann},1,`, /row 2: the token is missing/],
-  ["a token in an unknown column", `address,amount,Currency code\n${ann},1,eUSD`, /row 2: column 3 .*"eUSD"/],
-  ["a token above the header", `Currency:,eUSD\naddress,amount\n${ann},1`, /row 3: the title .*"eUSD"/],
-  ["a token in a remark", `address,amount,all in eUSD\n${ann},1,`, /row 2: the heading of column 3 .*"eUSD"/],
-  ["a currency in the title", `Wages (EUR)\naddress,amount\n${ann},1`, /row 1: the title .*"EUR"/],
-  ["a currency in an unknown column", `address,amount,Ccy\n${ann},1,USD`, /row 2: column 3 .*"USD"/],
   ["an unknown word in a heading", `address,Amount due\n${ann},1`, /row 1: .*"due"/],
   ["another currency", `address,amount (USD)\n${ann},1`, /row 1: .*"USD"/],
   ["a numbered amount column", `address,Amount 1\n${ann},1`, /no header/],
   ["two amount columns", `address,amount,Amount\n${ann},1,2`, /row 1: expected one amount column/],
   ["no header", `${ann},1`, /no header/],
   ["a recovery phrase, without showing it", "legal,winner,thank,year", /"address" and "amount"$/],
-  ["a workbook", Buffer.from("504b0304140000000800ff", "hex"), /not a text file/],
-  ["UTF-16 without a BOM", Buffer.from(CLEAN, "utf16le"), /not a text file/],
-  ["Windows-1252 after a UTF-8 BOM", Buffer.from(`\xef\xbb\xbf\x80\n${CLEAN}`, "latin1"), /not a text file/],
-  ["truncated UTF-16", Buffer.from(`\uFEFF${CLEAN}`, "utf16le").subarray(0, -1), /not a text file/],
+  ["a workbook", Buffer.from("504b0304140000000800ff", "hex"), /^line \d: the file is not valid UTF-8 text/],
+  ["UTF-16 without a BOM", Buffer.from(CLEAN, "utf16le"), /^line \d: the file is not valid UTF-8 text/],
+  [
+    "Windows-1252 after a UTF-8 BOM",
+    Buffer.from(`\xef\xbb\xbf\x80\n${CLEAN}`, "latin1"),
+    /^line \d: the file is not valid UTF-8 text/,
+  ],
+  [
+    "truncated UTF-16",
+    Buffer.from(`\uFEFF${CLEAN}`, "utf16le").subarray(0, -1),
+    /^line \d: the file is not valid UTF-8 text/,
+  ],
   ["a line in another encoding", Buffer.from(`\xef\xbb\xbf${CLEAN}`, "latin1"), /^line 2: /],
-  ["a NUL byte", CLEAN.replace("Ben", "B\0n"), /not a text file/],
+  ["a NUL byte", CLEAN.replace("Ben", "B\0n"), /^line \d: the file is not valid UTF-8 text/],
   ["an empty file", "", /no header/],
   ["too many rows", `address,amount\n${"a,1\n".repeat(5001)}`, /more than 5000 rows/],
 ])("rejects %s", (_, content, message) => expect(() => read(content)).toThrow(message));
 
 test("a number in a unit column does not select a token", () => {
-  expect(read(`address;amount;unit\n${ann};5;1`)[0]?.amount).toEqual({ value: 5n * MOB, tokenId: 0n });
+  expect(read(`address;amount (MOB);unit\n${ann};5;1`)[0]?.amount).toEqual({ value: 5n * MOB, tokenId: 0n });
 });
 
 test("accepts a number after the amount only with a decimal point, and only under a heading", () => {
-  const list = `Address,Amount,Hours\n${ann},2400,160`;
+  const list = `Address,Amount (MOB),Hours\n${ann},2400,160`;
   const point = { decimalSeparator: "point" } as const;
   expect(() => read(list)).toThrow('if it is "2400", pass --decimal-separator point');
   expect(read(list, point)[0]?.amount.value).toBe(2400n * MOB);
@@ -119,11 +121,11 @@ test("accepts a number after the amount only with a decimal point, and only unde
 });
 
 describe("named columns", () => {
-  const list = CLEAN.replace("id,name,address,amount", "Wages, March\nEmployee ID,Wer,Recipient,Betrag");
-  const named = { addressColumn: "recipient", amountColumn: "Betrag" };
+  const list = CLEAN.replace(/.*/, "Wages, March\nEmployee ID,Wer,Recipient,Betrag MOB");
+  const named = { addressColumn: "recipient", amountColumn: "Betrag MOB" };
 
   test("are suggested, but never guessed", () => {
-    const advice = expect.stringContaining('--address-column "Recipient" --amount-column "Betrag"');
+    const advice = expect.stringContaining('--address-column "Recipient" --amount-column "Betrag MOB"');
     expect(() => read(list)).toThrow(expect.objectContaining({ advice }));
     const { rows, idOption } = parseList(Buffer.from(list), named);
     expect([rows[0]?.id, idOption]).toEqual([undefined, '--id-column "Employee ID"']);
@@ -137,7 +139,7 @@ describe("named columns", () => {
 
   test("must exist and differ", () => {
     expect(() => read(list, { ...named, idColumn: "Staff" })).toThrow('column "Staff"; found "Employee ID"');
-    expect(() => read(list, { ...named, idColumn: "Betrag" })).toThrow("both the id and the amount");
+    expect(() => read(list, { ...named, idColumn: "Betrag MOB" })).toThrow("both the id and the amount");
   });
 
   test("keep the unit in the amount's heading", () => {
@@ -148,49 +150,46 @@ describe("named columns", () => {
   });
 });
 
-test.each(["All amounts in euros", "Beträge in Euro", "en dólares", "US$", "in usd", "£", "\x80"])(
-  "does not pay MOB under the Windows-1252 title %j",
-  (title) => {
-    expect(() => read(Buffer.from(`${title}\n${CLEAN}`, "latin1"))).toThrow("is not a token");
-  },
-);
-
-describe.each(["utf8", "latin1"] as const)("a %s list without a BOM", (encoding) => {
-  const list = (title: string, note: string) =>
-    Buffer.from(`${title}\naddress;amount;note;name\n${ann};5;${note};René`, encoding);
-  const prose = "payment for the work that was done in the month and the rest of the year ";
+describe("a list in a legacy encoding", () => {
+  const save = (name: string) =>
+    Buffer.from(`address;amount (MOB);name\r\n${ben};1;Ben\r\n${ann};5;${name}`, "latin1");
 
   test.each([
-    ["only one accent, in its last byte", "", ""],
-    ["a title that starts like an image", "BMW", ""],
-    ["a title that declares another encoding", "# coding: koi8-r", ""],
-    ["a title that is valid in both encodings", "Ã©", ""],
-    ["its first accent after 300 kB", "", "x".repeat(300_000)],
-  ])("is decoded correctly with %s", (_, title, note) => {
-    expect(read(list(title, note))[0]?.name).toBe("René");
+    ["windows-1252", "Ren\xe9e \x80", "Renée €"],
+    ["macintosh", "Z\x9frich", "Zürich"],
+    ["windows-1250", "Peka\xf8", "Pekař"],
+    ["windows-1251", "\xc8\xe2\xe0\xed", "Иван"],
+    ["shift_jis", "\x93\x8c\x8b\x9e", "東京"],
+  ])("is read only with --encoding %s", (encoding, bytes, name) => {
+    expect(() => read(save(bytes))).toThrow(
+      expect.objectContaining({
+        message: expect.stringMatching(/^line 3: the file is not valid UTF-8 text/),
+        advice: expect.stringMatching(/save .* UTF-8 .* --encoding windows-1252/),
+      }),
+    );
+    expect(read(save(bytes), { encoding })[1]?.name).toBe(name);
   });
 
-  test("keeps its currency sign among English prose", () => {
-    const euro = encoding === "utf8" ? "€" : "\x80";
-    expect(() => read(list(`Wages in ${euro}`, prose.repeat(12)))).toThrow(/"€", which is not a token/);
+  test("is rejected if it is invalid in that encoding", () => {
+    expect(() => read(save("\x93"), { encoding: "shift_jis" })).toThrow(/^line 3: .* not valid shift_jis/);
+  });
+
+  test("has the same rows after it is saved as UTF-8, even if --encoding remains with a BOM", () => {
+    const text = CLEAN.replace("b-2", "b\u00ad-2\u00a0");
+    const options = { encoding: "windows-1252" };
+    for (const rows of [
+      read(Buffer.from(text, "latin1"), options),
+      read(text),
+      read(`\uFEFF${text}`, options),
+    ])
+      expect(rows).toEqual(read(CLEAN));
+    // A wrong encoding cannot give a row another identity.
+    expect(() => read(text, options)).toThrow(/^row 3: the id .* ASCII/);
   });
 });
 
-test("does not mistake a recipient's name for a currency", () => {
-  expect(read(`First name,address,amount\nYuan,${ann},5`)).toHaveLength(1);
-});
-
-test.each([
-  ["pay", ",(all amounts in euros)", ","],
-  ["pay", ",Währung", ",US Dollar"],
-  ["amountEUR", "", ""],
-])("does not pay MOB under the headings %s%s", (amountColumn, heading, cell) => {
-  expect(() => read(`address,${amountColumn}${heading}\n${ann},2${cell}`, { amountColumn })).toThrow(
-    /is not a token|would be paid in MOB/,
-  );
-});
-
-const FIAT_TITLES = [
+const FIAT_HEADINGS = [
+  ...["amountEUR", "Euro", "Рубли", "円", "US$", "Yen (MOB)"],
   ...[
     "Eurobeträge",
     "EUROBETRÄGE",
@@ -229,49 +228,15 @@ const FIAT_TITLES = [
   ],
 ];
 
-test.each(FIAT_TITLES)("never pays MOB under the title or heading %j", (text) => {
-  for (const list of [`${text}\naddress;amount\n${ann};5`, `address;amount;${text}\n${ann};5;x`])
-    expect(() => read(list, { token: 0n })).toThrow("is not a token");
-  expect(() => read(`address;${text}\n${ann};5`, { amountColumn: text, token: 0n })).toThrow(
-    "is not a token",
-  );
-});
-
-test.each([
-  ...[
-    "Europe team",
-    "Eurovision",
-    "Équipe européenne",
-    "Europäische Löhne",
-    "Neurology",
-    "Neuro team",
-    "Employeur",
-  ],
-  ...[
-    "Frankfurt",
-    "Frank, Francis and Randy",
-    "France",
-    "Hausdienst",
-    "Real estate",
-    "Livraisons",
-    "Рубен",
-    "2027年元旦",
-  ],
-])("pays MOB under the title %j", (title) => expect(read(`${title}\n${CLEAN}`)).toHaveLength(2));
-
-test("reads currencies, but not names, in ignored cells", () => {
-  const list = (heading: string, cell: string) => `${heading};address;amount\n${cell};${ann};5`;
-  for (const name of ["Yen", "Rand", "Lira", "Peso", "Al Franken", "Eurosia"])
-    expect(read(list("Nachname", name))).toHaveLength(1);
-  for (const heading of ["Währung", "Devise"])
-    expect(() => read(list(heading, "Schweizer Franken"))).toThrow("would be paid in MOB");
+test.each(FIAT_HEADINGS)("never pays MOB under the heading %j", (amountColumn) => {
+  expect(() => read(`address;${amountColumn}\n${ann};5 MOB`, { amountColumn })).toThrow("is not a token");
 });
 
 describe.each([
   ["German", "Löhne März\r\n\r\nEmpfänger;E-Mail-Adresse;Konto;Betrag", "Konto", "Betrag", "1.250,50"],
   ["French", "Salaires d’août\r\nDestinataire;Équipe;Adresse;Montant", "Adresse", "Montant", "1\u00a0250,50"],
 ])("a %s list", (_, header, addressColumn, amountColumn, amount) => {
-  const text = `${header}\r\nRenée;x;${ann};${amount}\r\n`;
+  const text = `${header}\r\nRenée;x;${ann};${amount} MOB\r\n`;
   test.each<[string, string | Uint8Array]>([
     ["UTF-8 with a BOM", `\uFEFF${text}`],
     ["Windows-1252", Buffer.from(text.replace("’", "\x92"), "latin1")],
@@ -279,8 +244,13 @@ describe.each([
     ["big-endian UTF-16", Buffer.from(`\uFEFF${text}`, "utf16le").swap16()],
   ])("in %s is read with the suggested options", (_, content) => {
     const flags = `--address-column "${addressColumn}" --amount-column "${amountColumn}"`;
-    expect(() => read(content)).toThrow(expect.objectContaining({ advice: expect.stringContaining(flags) }));
-    expect(read(content, { addressColumn, amountColumn })[0]?.amount.value).toBe(1250n * MOB + MOB / 2n);
+    const encoding = "windows-1252";
+    expect(() => read(content, { encoding })).toThrow(
+      expect.objectContaining({ advice: expect.stringContaining(flags) }),
+    );
+    expect(read(content, { encoding, addressColumn, amountColumn })[0]?.amount.value).toBe(
+      1250n * MOB + MOB / 2n,
+    );
   });
 });
 
@@ -302,7 +272,8 @@ describe("a token that the network lists", () => {
   test.each([
     ["amount,token", "5 FauxUSD,units of token 8192", "expected one unit"],
     ["amount,note", "1,250 FauxUSD", "ambiguous"],
-    ["amount,note", "5,FauxUSD", "would be paid in MOB"],
+    ["amount,unit", "5 MOB,FauxUSD", "would be paid in MOB"],
+    ["amount,token,unit", "5,8192,FauxUSD", "would be paid in units of token 8192"],
   ])("rejects the columns %s with %s", (headings, cells, reason) => {
     expect(() => readListed(headings, cells)).toThrow(reason);
   });

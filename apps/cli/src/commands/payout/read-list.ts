@@ -5,14 +5,20 @@ import { buffer } from "node:stream/consumers";
 import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Amount, SdkError, type Token } from "@mobilecoin-ts/sdk";
-import { findUnit, getDefaultUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
+import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CliError } from "../../core/cli-error.ts";
 import { resolveToken } from "../../wallet/token-option.ts";
-import { type DecimalSeparator, readAmount, readToken, splitUnit } from "./read-amount.ts";
-import { type Column, type ColumnOptions, suggestIdOption } from "./read-header.ts";
-import { readTable } from "./read-table.ts";
+import { type DecimalSeparator, readAmount, splitUnit } from "./read-amount.ts";
+import { type Column, suggestIdOption } from "./read-header.ts";
+import { readTable, type TableOptions } from "./read-table.ts";
 import { quoteCell, RowError, rejectProblems } from "./row-problems.ts";
-import { type Remark, type RowUnit, readRemarks, rejectUnitRow, requireSameUnit } from "./stated-units.ts";
+import {
+  explainMissingToken,
+  findUnreadText,
+  readStatedUnit,
+  requireSameHeading,
+  requireSameUnit,
+} from "./row-token.ts";
 import type { Table, TableRow } from "./table.ts";
 
 const MAX_BYTES = 8 * 2 ** 20;
@@ -20,7 +26,7 @@ const MAX_BYTES = 8 * 2 ** 20;
 const MAX_ADDRESS_LENGTH = 4_000;
 const MAX_AMOUNT_LENGTH = 64;
 
-export interface ListOptions extends ColumnOptions {
+export interface ListOptions extends TableOptions {
   readonly token?: bigint | string;
   readonly decimalSeparator?: DecimalSeparator;
 }
@@ -66,12 +72,22 @@ export function parseList(bytes: Uint8Array, options: ListOptions = {}, network?
   if (table.rows.length === 0) {
     throw new CliError("the file has no rows below its header", { advice: "add one row for each payment" });
   }
-  const remarks = readRemarks(table, network);
+
+  const selected = resolveToken(options.token, network);
+  if (selected !== undefined) requireSameHeading(table, selected, network);
+  const unreadText = findUnreadText(table);
+  const optionUnit = unreadText === undefined ? selected : undefined;
+
   const rows = new Map<string, PayoutRow>();
   const problems: string[] = [];
+  const withoutToken: number[] = [];
   for (const tableRow of table.rows) {
     try {
-      const row = readRow(table, remarks, tableRow, options, network);
+      const row = readRow(table, tableRow, optionUnit, options, network);
+      if (row === undefined) {
+        withoutToken.push(tableRow.number);
+        continue;
+      }
       const first = rows.get(row.identity);
       if (first !== undefined) throw new RowError(describeRepeat(row, first, idOption));
       rows.set(row.identity, row);
@@ -81,6 +97,7 @@ export function parseList(bytes: Uint8Array, options: ListOptions = {}, network?
     }
   }
   rejectProblems(problems, "correct the file and repeat the command; this command sent nothing");
+  if (withoutToken.length > 0) throw explainMissingToken(withoutToken, unreadText);
   return { rows: [...rows.values()], idOption };
 }
 
@@ -90,28 +107,28 @@ function describeRepeat({ id }: PayoutRow, first: PayoutRow, idOption: string | 
     : `the id ${quoteCell(id)} is already used in row ${first.number}; give each row its own id`;
 }
 
+/** Returns a row's payment, or undefined if the row states no token and `optionUnit` is undefined. */
 function readRow(
   table: Table,
-  remarks: readonly Remark[],
-  row: TableRow,
+  { number, cells }: TableRow,
+  optionUnit: Token | undefined,
   options: ListOptions,
   network: TokenSource,
-): PayoutRow {
-  const { number, cells } = row;
+): PayoutRow | undefined {
   const cell = (column: Column) => {
     const index = table.columns[column];
     return index === undefined ? undefined : (cells[index] ?? "");
   };
-  rejectUnitRow(table, row, network);
   requireAlignedCells(table, cells, options, network);
   const to = readAddress(cell("address") ?? "");
   const amountCell = cell("amount") ?? "";
   if (amountCell.length > MAX_AMOUNT_LENGTH) throw new RowError(`${quoteCell(amountCell)} is not an amount`);
   const { number: digits, unit } = splitUnit(amountCell);
-  const names = [cell("token") ?? "", unit].filter((name) => name !== "");
-  const rowUnit = chooseUnit(table, names, resolveToken(options.token, network), network);
-  requireSameUnit(table, remarks, cells, rowUnit, network);
-  const amount = readAmount(digits, rowUnit.token, options.decimalSeparator);
+  const names = [cell("token") ?? "", unit, ...table.tokens].filter((name) => name !== "");
+  const rowUnit = readStatedUnit(names, network) ?? optionUnit;
+  if (rowUnit === undefined) return undefined;
+  requireSameUnit(table, cells, rowUnit, network);
+  const amount = readAmount(digits, rowUnit, options.decimalSeparator);
   const id = cell("id");
   const identity =
     id === undefined
@@ -151,7 +168,9 @@ function requireAlignedCells(
 
 function readAddress(text: string): PublicAddress {
   if (text === "")
-    throw new RowError("the address is missing; delete rows that are not payments, such as totals");
+    throw new RowError(
+      "the address is missing; delete rows that are not payments, such as totals, but move a remark about the amounts above the header",
+    );
   const content = decodeAddress(text);
   if (content?.kind === "publicAddress") return content.address;
   // The cell is not shown, because it may be a gift code or another secret.
@@ -169,40 +188,6 @@ function decodeAddress(text: string): Printable | undefined {
     if (error instanceof AccountError) return undefined;
     throw error;
   }
-}
-
-/** Returns the token that a row's cells and the amount's heading specify, if any. */
-function readRowToken(names: readonly string[], network: TokenSource): bigint | undefined {
-  const [first, second] = new Set(names.map((name) => readToken(name, network)));
-  if (second !== undefined)
-    throw new RowError(`expected one token, got ${names.map(quoteCell).join(" and ")}`);
-  return first;
-}
-
-/** Returns the unit that a row names, if any. A token id is not a unit, so the network's decimals do not apply to it. */
-function readRowUnit(names: readonly string[], network: TokenSource): Token | undefined {
-  const [first, ...others] = names.flatMap((name) => findUnit(name, network) ?? []);
-  if (others.some(({ decimals }) => decimals !== first?.decimals))
-    throw new RowError(`expected one unit, got ${names.map(quoteCell).join(" and ")}`);
-  return first;
-}
-
-/** Returns the unit that a row's cells, the heading of the amounts or `--token` select, or else MOB. */
-function chooseUnit(
-  table: Table,
-  inRow: readonly string[],
-  selected: Token | undefined,
-  network: TokenSource,
-): RowUnit {
-  const names = [...inRow, ...table.tokens];
-  const tokenId = readRowToken(names, network);
-  if (tokenId !== undefined) {
-    const token = readRowUnit(names, network) ?? getDefaultUnit(tokenId);
-    return { token, source: inRow.length > 0 ? "row" : "heading" };
-  }
-  if (selected !== undefined) return { token: selected, source: "option" };
-  if (table.columns.token !== undefined) throw new RowError("the token is missing; enter it, or add --token");
-  return { token: getDefaultUnit(0n), source: "default" };
 }
 
 /** Removes the differences that spreadsheets introduce most often: letter case, and the leading zeros of a number. */

@@ -1,9 +1,8 @@
-/** Finds the table in a CSV file, whatever encoding and separator a spreadsheet has saved it with. */
+/** Finds the table in a CSV file, whatever separator a spreadsheet has saved it with. */
 
-import { getBOMEncoding, TextDecoder } from "@exodus/bytes/encoding-lite.js";
+import { DocumentError, decodeText } from "@mobilecoin-ts/documents";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CsvError, parse } from "csv-parse/sync";
-import { chardet } from "jschardet";
 import { CliError } from "../../core/cli-error.ts";
 import { type ColumnOptions, explainMissingHeader, isHeader, readHeader } from "./read-header.ts";
 import type { Table, TableRow } from "./table.ts";
@@ -14,18 +13,20 @@ const MAX_ROWS = 5_000;
 const MAX_TITLE_LINES = 50;
 const SEPARATORS = [",", ";", "\t", "|"];
 const LINE_ENDS = ["\r\n", "\n", "\r"];
-/** As many line breaks as a UTF-8 character can have bytes after its first. */
-const PADDING = Buffer.from("\n\n\n");
-/** The encodings of a file without a byte order mark. */
-const ENCODINGS = ["utf-8", "windows-1252"];
+
+export interface TableOptions extends ColumnOptions {
+  /** The encoding of a file without a byte order mark. Defaults to UTF-8. */
+  readonly encoding?: string;
+}
 
 /**
  * Returns the table in a file.
  *
- * @throws CliError if there is no header, the quotes are invalid, it has too many rows, or a recipient is outside the table.
+ * @throws CliError if the text or its quotes are invalid, there is no header, it has too many rows, or a recipient is
+ * outside the table.
  */
-export function readTable(bytes: Uint8Array, options: ColumnOptions, network: TokenSource): Table {
-  const text = decode(bytes);
+export function readTable(bytes: Uint8Array, options: TableOptions, network: TokenSource): Table {
+  const text = decode(bytes, options);
   const lines = text.split(/(?<=\n|\r(?!\n))/, MAX_TITLE_LINES);
   const candidates: (readonly string[])[] = [];
   let offset = 0;
@@ -40,32 +41,26 @@ export function readTable(bytes: Uint8Array, options: ColumnOptions, network: To
       rejectAddressesAbove(title, { number: headerRow, cells: headings });
       const rows = readRows(text.slice(offset), separator, headerRow);
       rejectAddressesBeside(headings, rows, options);
-      return { ...readHeader(headings, headerRow, options, network), separator, title, headerRow, rows };
+      return { ...readHeader(headings, headerRow, options, network), separator, title, rows };
     }
   }
   throw explainMissingHeader(candidates, options, network);
 }
 
-/** Returns a list's text. Invalid characters are rejected, because a replaced one could be a currency sign. */
-function decode(bytes: Uint8Array): string {
-  // The whole file is checked against only two encodings, so that valid UTF-8 is never read as anything else. The line
-  // breaks stop the library from treating a title such as "BMW" as an image's signature, or a final "é" as cut-off UTF-8.
-  const sample = Buffer.concat([PADDING, bytes, PADDING]);
-  const { encoding } = chardet.detect(sample, { includeEncodings: ENCODINGS, maxBytes: sample.length });
-  const label = getBOMEncoding(bytes) ?? encoding ?? "utf-8";
+/** Returns a list's text. @throws CliError that names the first line that is invalid in its encoding. */
+function decode(bytes: Uint8Array, { encoding }: TableOptions): string {
   try {
-    // The built-in decoder of some Node.js releases loses the euro sign of Windows-1252.
-    const text = new TextDecoder(label, { fatal: true }).decode(bytes);
-    if (!text.includes("\0")) return text;
+    return decodeText(bytes, { encoding });
   } catch (error) {
-    // The decoder throws a TypeError for an invalid character, which is reported below.
-    if (!(error instanceof TypeError)) throw error;
+    if (!(error instanceof DocumentError)) throw error;
+    throw new CliError(
+      `line ${error.place.line}: the file is not valid ${encoding ?? "UTF-8"} text, so it has another encoding, is damaged, or is not a CSV file`,
+      {
+        advice:
+          "save the list as CSV with UTF-8 encoding, or name the encoding of a file without a byte order mark, as in --encoding windows-1252; this command sent nothing",
+      },
+    );
   }
-  const lines = new TextDecoder(label).decode(bytes).split(/\r\n?|\n/);
-  const line = lines.findIndex((text) => text.includes("\0") || text.includes("\uFFFD")) + 1;
-  throw new CliError(`line ${line}: the file is not a text file in one supported encoding, or is damaged`, {
-    advice: "save the list from your spreadsheet in CSV format, with UTF-8 encoding",
-  });
 }
 
 /** Returns the rows that a spreadsheet shows for a title, in which a quoted cell can span several lines. */

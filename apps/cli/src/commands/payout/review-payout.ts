@@ -9,6 +9,9 @@ import { formatRows } from "./row-problems.ts";
 
 export const NOT_SENT = "this command sent no new payment";
 
+/** The age up to which `--yes` does not repeat another run's payment. Weekly wages are older than this. */
+const REPEAT_MS = 2 * 24 * 60 * 60 * 1000;
+
 /** The cost of one token's rows that are not paid yet, in smallest units. */
 export interface TokenTotal {
   readonly tokenId: bigint;
@@ -72,6 +75,32 @@ export function requireAffordable(
   }
 }
 
+/** Checks a plan whose warnings no person reads. @throws CliError if it is likely to repeat earlier payments. */
+export function rejectRepeats({ rows, repeated, unlistedPayments }: PayoutPlan): void {
+  // A payment without an age is open, or is in a block without a timestamp.
+  const recent = [...repeated].filter(([, { ageMs = 0 }]) => ageMs < REPEAT_MS).map(([{ number }]) => number);
+  if (recent.length > 0) {
+    throw new CliError(
+      `${formatRows(recent)} would repeat what another run is paying, or may have paid in the last two days`,
+      {
+        advice: `to resume that payout, pass its name to --run; to pay again on purpose, add --allow-repeats; ${NOT_SENT}`,
+      },
+    );
+  }
+
+  const added = rows.filter(
+    ({ id, earlier }) => id === undefined && (earlier?.outcome ?? "unpaid") === "unpaid",
+  );
+  if (added.length > 0 && unlistedPayments > 0) {
+    throw new CliError(
+      `${formatRows(added.map(({ number }) => number))} may already be paid at another address, because the file has no ids, and a payment of this run matches no row`,
+      {
+        advice: `restore the rows that were edited or deleted; to pay the new rows anyway, add --allow-repeats; ${NOT_SENT}`,
+      },
+    );
+  }
+}
+
 /** Returns the summary that the user confirms, below the rows in `heading`. */
 export function describePlan(
   heading: readonly (readonly string[])[],
@@ -123,7 +152,7 @@ function describeRepeated(repeated: PayoutPlan["repeated"]): readonly string[] {
   return [
     "warning: the same amounts were recently sent to the same recipients under another run name",
     ...[...groups].map(([status, group]) => `  ${status}: ${describeRows(group.map(([row]) => row))}`),
-    "  this run pays them again; if you meant to resume that payout, correct --run",
+    "  this run would pay them again; if you meant to resume that payout, correct --run",
   ];
 }
 

@@ -2,6 +2,8 @@ import { CliError } from "../../core/cli-error.ts";
 
 const MAX_SHOWN = 20;
 
+export const NEVER_CONVERTS = "this command never converts amounts";
+
 /** A problem with a row or a cell. The reader adds the row number. */
 export class RowError extends Error {}
 

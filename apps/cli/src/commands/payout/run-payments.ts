@@ -16,6 +16,8 @@ export interface Transfer extends Amount {
   readonly blockIndex?: bigint;
   /** The time of that block, if known. */
   readonly paidAt?: Date | undefined;
+  /** The milliseconds since `paidAt`, when the wallet reported the payment. */
+  readonly ageMs?: number | undefined;
   readonly paymentIntentId: bigint;
   /** The recipient's address hash, in hex. */
   readonly recipient: string;
@@ -49,16 +51,17 @@ export class RunPayments {
         const amount = { value: totalOutlay - fee, tokenId: output.amount.tokenId };
         const paidAt =
           output.receivedAt === undefined ? undefined : new Date(Number(output.receivedAt) * 1000);
+        const ageMs = paidAt === undefined ? undefined : Date.now() - paidAt.getTime();
         const payment = {
           ...amount,
           paymentIntentId,
           recipient: bytesToHex(recipientHash),
           blockIndex: output.blockIndex,
           paidAt,
+          ageMs,
         };
         if (keys.includes(paymentIntentId)) this.#paid.set(paymentIntentId, payment);
-        else if (paidAt === undefined || Date.now() - paidAt.getTime() < RECENT_MS)
-          this.#others.set(paymentIntentId, payment);
+        else if ((ageMs ?? 0) < RECENT_MS) this.#others.set(paymentIntentId, payment);
       },
       payment: () => {},
     });

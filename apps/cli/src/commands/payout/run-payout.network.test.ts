@@ -34,7 +34,7 @@ async function payout(list: string, ...flags: readonly string[]) {
   const file = join(dataDir, "list.csv");
   writeFileSync(file, list);
   const terminal = { out: new PassThrough({ encoding: "utf8" }), err: new PassThrough({ encoding: "utf8" }) };
-  await runWords(["payout", file, "--from", "devnet-0", "--run", runName, ...flags], {
+  await runWords(["payout", file, "--from", "devnet-0", "--run", runName, "--token", "MOB", ...flags], {
     terminal,
     running: { dataDir, ledger },
   });
@@ -263,6 +263,59 @@ test("warns about rows that another run has paid recently, or is paying", async 
   );
   removeWalletStores(dataDir);
   expect(await payout(`${list}\nd,${ann},2`, "--dry-run", "--json")).toMatch(/"repeatedRows": ?\[\s*3\s*\]/);
+});
+
+test.each([
+  ["is less than two days old", 47],
+  ["has no timestamp", undefined],
+])("--yes pays no row if one repeats a payment that %s", async (_, hours) => {
+  if (hours !== undefined) ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000) - hours * 3600);
+  await payout(`id,address,amount\na,${ann},1`);
+  runName = "marhc";
+  const list = `id,address,amount\nb,${ben},2\nc,${ann},1`;
+  const error = {
+    message: expect.stringMatching(/^row 3 would repeat/),
+    advice: expect.stringContaining("--allow-repeats"),
+    exitCode: 1,
+  };
+  await expect(payout(list, "--yes", "--dry-run")).rejects.toMatchObject(error);
+  removeWalletStores(dataDir);
+  await expect(payout(list, "--yes")).rejects.toMatchObject(error);
+  expect(ledger.proposed).toHaveLength(1);
+  expect(await payout(list, "--yes", "--allow-repeats")).toContain("Paid 2 of 2 rows (0 already");
+  expect(await payout(list, "--yes")).toContain("Paid 2 of 2 rows (2 already");
+});
+
+test("--yes does not repeat another run's open payment", async () => {
+  const list = `address,amount\n${ann},1`;
+  ledger.fates.push("rejected");
+  await expect(payout(list)).rejects.toThrow("row 2 is not confirmed");
+  runName = "marhc";
+  await expect(payout(list, "--yes")).rejects.toThrow("row 2 would repeat");
+  expect(ledger.proposed).toHaveLength(1);
+});
+
+test("--yes pays the same list again after two days", async () => {
+  const list = `address,amount\n${ann},1`;
+  ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000) - 49 * 3600);
+  await payout(list, "--yes");
+  runName = "april";
+  expect(await payout(list, "--yes")).toMatch(/another run name.*Paid 1 of 1 rows \(0 already/s);
+});
+
+test("--yes does not pay a row without an id whose address may have been edited", async () => {
+  const edited = `address,amount\n${ben},1`;
+  await payout(`address,amount\n${ann},1`);
+  await expect(payout(edited, "--yes")).rejects.toThrow("row 2 may already be paid at another address");
+  expect(ledger.proposed).toHaveLength(1);
+  expect(await payout(`${edited}\n${ann},1`, "--yes", "--dry-run")).toMatch(/New +1 /);
+  expect(await payout(`id,address,amount\nb,${ben},1`, "--yes", "--dry-run")).toMatch(/New +1 /);
+  expect(await payout(edited, "--yes", "--allow-repeats")).toContain("Paid 1 of 1 rows (0 already");
+  expect(await payout(edited, "--yes")).toContain("Paid 1 of 1 rows (1 already");
+});
+
+test("rejects an unknown encoding", async () => {
+  expect(await payout(`address,amount\n${ann},1`, "--encoding", "ansi")).toContain("Expected an encoding");
 });
 
 test("rejects ids on a network whose ledger cannot show that they have changed", async () => {

@@ -12,7 +12,7 @@ import { payRows, RESUME } from "./pay-rows.ts";
 import { type PayoutPlan, type PlannedRow, planPayout } from "./plan-payout.ts";
 import { type ListOptions, readList } from "./read-list.ts";
 import { describeResult, formatResults, isResultFile, type RowResult } from "./result-file.ts";
-import { describePlan, NOT_SENT, requireAffordable, sumTotals } from "./review-payout.ts";
+import { describePlan, NOT_SENT, rejectRepeats, requireAffordable, sumTotals } from "./review-payout.ts";
 
 export interface PayoutOptions extends WalletOptions, ListOptions {
   readonly from: string;
@@ -22,6 +22,7 @@ export interface PayoutOptions extends WalletOptions, ListOptions {
   readonly overwrite?: boolean;
   readonly maxFee?: string;
   readonly yes?: boolean;
+  readonly allowRepeats?: boolean;
 }
 
 /** Runs `mobilecoin payout`. */
@@ -53,6 +54,7 @@ export async function runPayout(
     const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`;
     const heading = Object.entries({ Network: network, From: account, Run: run });
     terminal.err.write(describePlan(heading, plan, totals, list.idOption, scope.network));
+    if (options.yes && !options.allowRepeats) rejectRepeats(plan);
     requireAffordable(totals, options, scope.network);
     if (
       !isConfirmed &&

@@ -10,7 +10,6 @@ export interface Table extends Header {
   readonly separator: string;
   /** The rows above the header. */
   readonly title: readonly TableRow[];
-  readonly headerRow: number;
   /** The rows below the header that are not empty. */
   readonly rows: readonly TableRow[];
 }
