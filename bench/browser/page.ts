@@ -1,5 +1,10 @@
 /** The steps that the benchmark runs inside the page. */
-import { openWallet, type PageWallet, parseTokenAmount } from "@mobilecoin-ts/sdk/worker";
+import {
+  createIdempotencyKey,
+  openWallet,
+  type PageWallet,
+  parseTokenAmount,
+} from "@mobilecoin-ts/sdk/worker";
 
 export interface PageAccount {
   /** The URL of the network's app gateway. */
@@ -20,7 +25,10 @@ export async function fund({ door }: PageAccount): Promise<void> {
   if (!response.ok) throw new Error(await response.text());
   const payee = { to: address, amount: parseTokenAmount("1") };
   for (let i = 0; i < 8; i++) {
-    const payment = await wallet.pay(Array.from({ length: 15 }, () => payee));
+    const payment = await wallet.pay(
+      Array.from({ length: 15 }, () => payee),
+      { idempotencyKey: createIdempotencyKey() },
+    );
     await payment.confirmed();
   }
 }

@@ -1,7 +1,7 @@
 import { fork } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { readPrivateMemory, readProcessCpuMs, sum } from "../../testkit/runs/process-tree.ts";
 import type { Figure } from "./figure.ts";
 import { startFundedHost, waitForFunds } from "./host-setup.ts";
@@ -47,7 +47,9 @@ export async function waitingFigures(protocol: "http" | "grpc", wallets: number)
   const cpuBefore = readHostCpuMs();
   const paidAt = Date.now();
   const pay = async () => {
-    await (await payer.pay({ to: recipient.address, amount: 1n })).confirmed();
+    await (
+      await payer.pay({ to: recipient.address, amount: 1n }, { idempotencyKey: createIdempotencyKey() })
+    ).confirmed();
     await waitForFunds(recipient);
     return Date.now();
   };

@@ -1,7 +1,7 @@
 /** `npm run bench -- react-native`: measures the SDK in Hermes with a WebView, and compares it with a browser worker. */
 import { parseArgs } from "node:util";
 import { generateMnemonic } from "@mobilecoin-ts/account";
-import { localNetwork, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, localNetwork, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
 import { findChromium, findProgram } from "../../scripts/find-program.ts";
 import { bundleForPages } from "../../scripts/package/browser.ts";
 import { startChromium } from "../../testkit/browser/chromium.ts";
@@ -58,7 +58,8 @@ async function accountWith(devnet: PhoneDevnet, payments: number): Promise<TestA
     account: account.phrase,
   });
   const payees = Array.from({ length: 15 }, () => ({ to: wallet.address, amount: parseTokenAmount("1") }));
-  for (let i = 0; i < payments; i++) await (await wallet.pay(payees)).confirmed();
+  for (let i = 0; i < payments; i++)
+    await (await wallet.pay(payees, { idempotencyKey: createIdempotencyKey() })).confirmed();
   return account;
 }
 

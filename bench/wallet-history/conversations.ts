@@ -1,6 +1,12 @@
 // Measures how the cost of a message and of a block depends on the size of a chat. See bench/README.md.
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
-import { type Chat, type OpenWallet, openChat, openWallet } from "@mobilecoin-ts/client";
+import {
+  type Chat,
+  createIdempotencyKey,
+  type OpenWallet,
+  openChat,
+  openWallet,
+} from "@mobilecoin-ts/client";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { MessageFormat } from "../../packages/wallet/sdk/src/chat/message-format.ts";
 import { median } from "../../testkit/runs/median.ts";
@@ -53,6 +59,7 @@ class Member {
   async pay(wallet: OpenWallet, payee: OpenWallet, count: number): Promise<Message[]> {
     const payment = await wallet.pay(
       Array.from({ length: count }, () => ({ to: payee.address, amount: MOB })),
+      { idempotencyKey: createIdempotencyKey() },
     );
     await payment.confirmed({ pollInterval: 1 });
     const fields = { kind: "payment", to: "me", toAddress: String(payee.address) };

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/account";
 import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
 import { sleep } from "@mobilecoin-ts/runtime";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, openWallet } from "@mobilecoin-ts/sdk";
 import { z } from "zod";
 import { ServiceProcess } from "./service-process.ts";
 
@@ -76,7 +76,7 @@ export async function soak(minutes: number, onSample: (sample: MemorySample) => 
       to: exchange.subaddress(BigInt(paidIn++ % CUSTOMERS)),
       amount: MOB / 100n,
     }));
-    await (await bank.pay(payees)).confirmed();
+    await (await bank.pay(payees, { idempotencyKey: createIdempotencyKey() })).confirmed();
   };
   const withdraw = async () => {
     if (counts.deposits === 0) return;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { fogUrisOf, openFog, readFogTrust } from "../../packages/devnet/src/fog/fog-access.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
@@ -41,7 +41,10 @@ test.skipIf(!hasPromtool())(
     );
     const addBlocks = async (count: number) => {
       for (let i = 0; i < count; i++) {
-        const payment = await wallet.pay({ to: account.defaultSubaddress, amount: 1n });
+        const payment = await wallet.pay(
+          { to: account.defaultSubaddress, amount: 1n },
+          { idempotencyKey: createIdempotencyKey() },
+        );
         await payment.confirmed({ pollInterval: 20 });
       }
     };

@@ -10,7 +10,7 @@ import {
   nodeLedgerFolder,
   peerResponderId,
 } from "@mobilecoin-ts/devnet";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 
@@ -35,7 +35,12 @@ test("the operator's commands follow a validator through lost votes, a waiver an
   const [first, second, restored] = devnet.plan.nodes as [NodePlan, NodePlan, NodePlan];
   await using wallet = await openWallet({ network: devnet.ledger, account: devnetAccount(1) });
   const pay = async () =>
-    (await wallet.pay({ to: devnetAccount(0).defaultSubaddress, amount: 5n })).confirmed();
+    (
+      await wallet.pay(
+        { to: devnetAccount(0).defaultSubaddress, amount: 5n },
+        { idempotencyKey: createIdempotencyKey() },
+      )
+    ).confirmed();
   const loseVotes = async () => {
     await devnet.stopNode(restored.name);
     rmSync(`${findKey(restored)}.votes`, { recursive: true });

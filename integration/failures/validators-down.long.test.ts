@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createClient } from "@connectrpc/connect";
 import { clientResponderId, Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
@@ -51,7 +51,12 @@ test.skipIf(!hasPromtool())(
     ];
     await using payer = await openWallet({ account: devnetAccount(0), network: devnet.ledger });
     const expectToFollowTo = async (blockCount: number) => {
-      await (await payer.pay({ to: devnetAccount(1).defaultSubaddress, amount: 1n })).confirmed();
+      await (
+        await payer.pay(
+          { to: devnetAccount(1).defaultSubaddress, amount: 1n },
+          { idempotencyKey: createIdempotencyKey() },
+        )
+      ).confirmed();
       await expect
         .poll(() => Promise.all(targets.map(({ url }) => blockCountAt(url))), PATIENTLY)
         .toEqual([blockCount, blockCount]);

@@ -25,7 +25,7 @@ import {
 } from "@mobilecoin-ts/devnet";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { sleep } from "@mobilecoin-ts/runtime";
-import { type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
@@ -105,7 +105,10 @@ async function readLatestBlock(path = join(state, "node0/ledger")) {
 
 async function pay(wallet: OpenWallet): Promise<void> {
   await wallet.sync();
-  const payment = await wallet.pay({ to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n });
+  const payment = await wallet.pay(
+    { to: devnetAccount(1).defaultSubaddress, amount: 1_000_000n },
+    { idempotencyKey: createIdempotencyKey() },
+  );
   await payment.confirmed();
 }
 

@@ -5,7 +5,13 @@ import { AccountKey, encodePrintable, generateMnemonic } from "@mobilecoin-ts/ac
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
-import { type LedgerAccess, memoryStore, openWallet, type Store } from "@mobilecoin-ts/sdk";
+import {
+  createIdempotencyKey,
+  type LedgerAccess,
+  memoryStore,
+  openWallet,
+  type Store,
+} from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { createKeyStore } from "@mobilecoin-ts/sdk/internal/key-store";
 import { txHash } from "@mobilecoin-ts/transaction";
@@ -33,7 +39,7 @@ export async function recordWalletData(directory: string, release: string): Prom
   });
   await using funder = await openWallet({ account: devnetAccount(1), network: devnet.ledger });
   const fund: Fund = async (to, amount) => {
-    await (await funder.pay({ to, amount })).confirmed();
+    await (await funder.pay({ to, amount }, { idempotencyKey: createIdempotencyKey() })).confirmed();
   };
   await recordWebWallet(devnet.plan.services!.wallet!, release);
   const expected: Expected = {

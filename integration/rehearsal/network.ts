@@ -7,7 +7,7 @@ import { clientResponderId, Devnet, nodeArchiveFolder, nodeLedgerFolder } from "
 import { archiveBlockPath, encodeArchiveBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
-import { formatNetwork, mainnet, type Network, openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, formatNetwork, mainnet, type Network, openWallet } from "@mobilecoin-ts/sdk";
 import { MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import { claimDirectory } from "../../packages/devnet/src/data-directory.ts";
 import { fogEnclaves } from "../../packages/devnet/src/fog/devnet-fog.ts";
@@ -125,7 +125,9 @@ export async function startRehearsal(blockCount: number): Promise<Rehearsal> {
     async fund(to, amount, outputCount = 1) {
       for (let left = outputCount; left > 0; left -= MAX_PAYEES) {
         const payees = Array.from({ length: Math.min(left, MAX_PAYEES) }, () => ({ to, amount }));
-        await (await treasury.pay(payees)).confirmed({ pollInterval: 50 });
+        await (await treasury.pay(payees, { idempotencyKey: createIdempotencyKey() })).confirmed({
+          pollInterval: 50,
+        });
       }
     },
     [Symbol.asyncDispose]: () => running.disposeAsync(),

@@ -4,7 +4,7 @@
  */
 import { encodePrintable } from "@mobilecoin-ts/account";
 import type { Invoice, WithdrawalRequest } from "@mobilecoin-ts/client/service";
-import { type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { FEE, MOB } from "../../packages/wallet/service/src/testing/test-engine.ts";
 import { FogShop, PATIENTLY } from "./fog-shop.ts";
@@ -68,7 +68,12 @@ test("a shop's books agree with its customers' wallets after a month", { timeout
   }
 
   async function pay(customer: OpenWallet, { id, address }: Invoice, value: bigint): Promise<void> {
-    await (await customer.pay({ to: address, amount: { value, tokenId: 0n } })).confirmed();
+    await (
+      await customer.pay(
+        { to: address, amount: { value, tokenId: 0n } },
+        { idempotencyKey: createIdempotencyKey() },
+      )
+    ).confirmed();
     payments.set(id, value);
     expected.set(customer, expected.get(customer)! - value - FEE);
     await waitForMoves();

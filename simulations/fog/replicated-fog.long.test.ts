@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet, devnetAccount, type FogConnection } from "@mobilecoin-ts/devnet";
 import { PHONE_SDKS, StrictPhone } from "@mobilecoin-ts/fog/testing";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { fogAccessOf } from "../../packages/devnet/src/fog/fog-access.ts";
 import { startReplicatedFog } from "./replicated-fog.ts";
@@ -20,7 +20,10 @@ test("no sync fails during a rolling restart, or while the open range is closed 
   const paidAt: bigint[] = [];
   async function payUntil(blockCount: bigint): Promise<void> {
     while (devnet.store.blockCount() < blockCount) {
-      const payment = await payer.pay({ to: account.defaultSubaddress, amount: 1n });
+      const payment = await payer.pay(
+        { to: account.defaultSubaddress, amount: 1n },
+        { idempotencyKey: createIdempotencyKey() },
+      );
       paidAt.push(await payment.confirmed({ pollInterval: 10 }));
     }
   }

@@ -254,6 +254,20 @@ export const MUTATIONS: readonly WalletMutation[] = [
     edits: [NO_REPEAT_GUARD],
   },
   {
+    // A wallet object is exempt from its own running and successful calls, although its app may have given up on them.
+    name: "abandoned-call-pays-again",
+    violates: "paidTwice",
+    features: ["keylessApp"],
+    edits: [
+      {
+        file: NO_REPEAT_GUARD.file,
+        find: 'if (entry.isMarked || payment.state.kind !== "paid") return true;',
+        replace: `if (this.#origins.get(entry.id) && (!entry.isMarked || this.#parts.tracker.isBusy(entry.id))) return false;
+          if (entry.isMarked || payment.state.kind !== "paid") return true;`,
+      },
+    ],
+  },
+  {
     // The repeat guard is removed too, because it would reject the retry.
     name: "retry-after-rejection",
     violates: "paidTwice",

@@ -1,5 +1,11 @@
 import { usePayment } from "@mobilecoin-ts/client/react";
-import { describeError, formatAmount, type PageWallet, type Payment } from "@mobilecoin-ts/client/worker";
+import {
+  createIdempotencyKey,
+  describeError,
+  formatAmount,
+  type PageWallet,
+  type Payment,
+} from "@mobilecoin-ts/client/worker";
 import { useState } from "react";
 
 const STATUSES = {
@@ -10,18 +16,24 @@ const STATUSES = {
   unpaid: "Not paid. No funds have moved.",
 };
 
+const REPEAT = "Not sent, because you have just sent an equal payment. Check your activity first.";
+
 export function Send({ wallet }: { wallet: PageWallet }) {
   const { status, payment, error, pay, retry, reset } = usePayment(wallet);
   const [to, setTo] = useState("");
   const [amount, setAmount] = useState("");
   const isEditable = status === "idle" || status === "unpaid";
+  // The wallet rejects an equal payment for ten minutes, in case it is an accident. A new key pays again on purpose.
+  const isRepeat =
+    status === "unknown" && error !== undefined && "code" in error && error.code === "RepeatedPayment";
+  const payee = { to: to.trim(), amount: `${amount.trim()} MOB` };
   function startAnother() {
     setTo("");
     setAmount("");
     reset();
   }
   return (
-    <form action={() => pay({ to: to.trim(), amount: `${amount.trim()} MOB` })}>
+    <form action={() => pay(payee)}>
       <h2>Send</h2>
       {(isEditable || !payment) && (
         <>
@@ -49,16 +61,21 @@ export function Send({ wallet }: { wallet: PageWallet }) {
         </>
       )}
       {payment && <Summary payment={payment} />}
-      <p role="status">{STATUSES[status]}</p>
-      {error && <Problem text={describeError(error)} />}
+      <p role="status">{isRepeat ? REPEAT : STATUSES[status]}</p>
+      {error && !isRepeat && <Problem text={describeError(error)} />}
       <div className="buttons">
         {isEditable && <button type="submit">Send</button>}
-        {status === "unknown" && (
+        {isRepeat && (
+          <button type="button" onClick={() => pay(payee, { idempotencyKey: createIdempotencyKey() })}>
+            Pay a second time
+          </button>
+        )}
+        {status === "unknown" && !isRepeat && (
           <button type="button" onClick={retry}>
             Retry
           </button>
         )}
-        {status === "paid" && (
+        {(status === "paid" || isRepeat) && (
           <button type="button" onClick={startAnother}>
             New payment
           </button>

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { readScpLog } from "@mobilecoin-ts/consensus/node";
 import { verifyLedger } from "@mobilecoin-ts/ledger-store";
-import { type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
 import {
   blockVersion,
   DEFAULT_MINIMUM_FEE,
@@ -126,8 +126,8 @@ describe("a devnet with one node", () => {
   test("lets a wallet pay again before its first payment is confirmed, with other outputs", async () => {
     const payer = await walletOf(devnetAccount(2));
     const to = AccountKey.random().defaultSubaddress;
-    const first = await payer.pay({ to, amount: MOB });
-    const second = await payer.pay({ to, amount: MOB });
+    const first = await payer.pay({ to, amount: MOB }, { idempotencyKey: createIdempotencyKey() });
+    const second = await payer.pay({ to, amount: MOB }, { idempotencyKey: createIdempotencyKey() });
     expect(await second.confirmed()).toBeGreaterThanOrEqual(await first.confirmed());
   });
 
@@ -230,7 +230,9 @@ describe("devnet", () => {
     const pay = async () => {
       const payers = await Promise.all([1, 2].map((index) => walletOf(devnetAccount(index))));
       const payments = await Promise.all(
-        payers.map((payer) => payer.pay({ to: payer.address, amount: MOB })),
+        payers.map((payer) =>
+          payer.pay({ to: payer.address, amount: MOB }, { idempotencyKey: createIdempotencyKey() }),
+        ),
       );
       await Promise.all(payments.map((payment) => payment.confirmed()));
       return devnet.store.latestBlock().version;

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, openWallet } from "@mobilecoin-ts/sdk";
 import { blockVersion, DEFAULT_MINIMUM_FEE, UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { Devnet } from "../devnet.ts";
@@ -85,7 +85,10 @@ test("nodes reach consensus on payments over message streams", async () => {
   await using wallet = await openWallet({ account: devnetAccount(1), network: network.ledger });
   // Streams open on the first message, so the first slot may finish before one is open.
   const payAndCheck = async (): Promise<boolean[]> => {
-    const payment = await wallet.pay({ to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB });
+    const payment = await wallet.pay(
+      { to: devnetAccount(2).defaultSubaddress, amount: UNITS_PER_MOB },
+      { idempotencyKey: createIdempotencyKey() },
+    );
     await payment.confirmed();
     return Promise.all(
       network.plan.nodes.map(async ({ adminPort }) => {

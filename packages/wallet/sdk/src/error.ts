@@ -156,8 +156,9 @@ export interface SdkErrorData {
    */
   readonly IdempotencyKeyContested: ErrorData;
   /**
-   * A call without an idempotency key would repeat an equal payment that the caller may not know about. This call did not
-   * send a payment. The outcome is `unknown`, because the earlier payment, `earlierPaymentId`, may be the same order.
+   * A call without an idempotency key would repeat an equal payment that is open, was interrupted or was made in the last
+   * ten minutes. This call did not send a payment. The outcome is `unknown`, because the earlier payment, `earlierPaymentId`,
+   * may be the same order.
    * @remedy If this call is a retry, pass `earlierPaymentId` as the idempotency key to resume that payment. If it is another
    * order, pass a new key.
    * @retryable no

@@ -1,3 +1,4 @@
+import { createIdempotencyKey } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { memoryVault } from "../../session/testing/memory-vault.ts";
 import { MemoryWallet } from "../../session/testing/memory-wallet.ts";
@@ -113,7 +114,7 @@ test("links a funding payment only to its own gift, not to an older one of the s
 test.each([MOB, 1000n * MOB])(
   "lists the gifts next to an unfunded one of %i with a reminder in the year 27",
   async (value) => {
-    await wallet.gifts.create(MOB / 10n);
+    await wallet.gifts.create(MOB / 10n, { idempotencyKey: createIdempotencyKey() });
     const vault = memoryVault();
     const remindAt = new Date("0027-12-25T09:00").getTime();
     const record = {

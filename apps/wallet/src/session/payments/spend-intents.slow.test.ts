@@ -150,7 +150,11 @@ test("does not report a payment as stopped if the journal has it", async () => {
 test("lists a claim until the journal has that claim, not another one of the same value", async () => {
   const { tab, other } = await openTabs();
   const first = giftSpend(tab, "claimGift", await tab.wallet.gifts.create(MOB));
-  const second = giftSpend(tab, "claimGift", await tab.wallet.gifts.create(MOB));
+  const second = giftSpend(
+    tab,
+    "claimGift",
+    await tab.wallet.gifts.create(MOB, { idempotencyKey: createIdempotencyKey() }),
+  );
   const gate = Promise.withResolvers<undefined>();
   const stalled = tab.intents.run(
     first.terms!,

@@ -151,7 +151,7 @@ test("paging loses and repeats nothing while new entries arrive", async () => {
   expect(app.now.history.hasMore).toBe(false);
 });
 
-test("double clicks and a remounted form pay once, until the form is reset", async () => {
+test("double clicks and a remounted form pay once, until a new key is passed", async () => {
   await using wallet = await open(mnemonic);
   const first = mount(() => usePayment(wallet));
   first.now.pay({ ...invoice, to: "ann" });
@@ -169,6 +169,8 @@ test("double clicks and a remounted form pay once, until the form is reset", asy
   expect(pay).toHaveBeenCalledTimes(1);
   form.now.reset();
   form.now.pay(invoice);
+  await poll(() => form.now.error).toMatchObject({ code: "RepeatedPayment" });
+  form.now.pay(invoice, { idempotencyKey: createIdempotencyKey() });
   await poll(countPayments).toBe(2n);
 });
 

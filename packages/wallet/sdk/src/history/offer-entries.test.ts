@@ -3,6 +3,7 @@ import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { sciKeyImage, signedContingentInputCodec } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { openOutput } from "../payments/model/outputs.ts";
+import { createIdempotencyKey } from "../payments/model/random-key.ts";
 import { requiredOutputsOf } from "../payments/plan/inputs.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
@@ -207,7 +208,7 @@ test.for([false, true])(
     await other.pay(toBob);
     await earlier.sync();
     await earlier.close();
-    await other.pay(toBob, { memos: "none" });
+    await other.pay(toBob, { memos: "none", idempotencyKey: createIdempotencyKey() });
     for (let opened = 0; opened < 2; opened++) {
       await using maker = await openMaker({ rescan });
       const spends = (await readCheckedHistory(maker)).filter(({ kind }) => kind === "sent");

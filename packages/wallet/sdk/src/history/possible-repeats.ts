@@ -1,10 +1,8 @@
 /** The rule by which every app selects the earlier payments that it names before the user confirms a new one. */
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
+import { REPEAT_MS } from "../payments/model/keyless.ts";
 import type { Payment } from "../payments/payment.ts";
 import type { HistoryEntry } from "./entry.ts";
-
-/** The time during which an equal payment may be an accidental repeat, in milliseconds. */
-export const REPEAT_MS = 10 * 60_000;
 
 type EarlierPayment = Pick<Payment, "id" | "outcome" | "status" | "amount" | "tokenId" | "createdAt">;
 

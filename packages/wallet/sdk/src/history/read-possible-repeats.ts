@@ -6,6 +6,7 @@ import type { AccountSource } from "../account/account-source.ts";
 import { readContact } from "../payments/contacts.ts";
 import type { Journal } from "../payments/journal/journal.ts";
 import type { PaymentSummary } from "../payments/journal/state.ts";
+import { REPEAT_MS } from "../payments/model/keyless.ts";
 import type { Payment } from "../payments/payment.ts";
 import { describeProgress } from "../payments/status.ts";
 import type { HistoryEntry, HistoryOptions } from "./entry.ts";
@@ -15,7 +16,6 @@ import {
   isUnsynced,
   listPossibleRepeats,
   listRepeatedEntries,
-  REPEAT_MS,
 } from "./possible-repeats.ts";
 
 /** A payment under review. */

@@ -2,6 +2,7 @@ import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { beforeEach, expect, test } from "vitest";
 import { INTERNALS } from "../internals-key.ts";
 import { addLinkTerms } from "../payments/link-terms.ts";
+import { createIdempotencyKey } from "../payments/model/random-key.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
 import { MemoryFogNetwork } from "../testing/memory-fog-network.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
@@ -113,7 +114,7 @@ test("counts batches and change on other subaddresses", async () => {
     paid: [mob(3n)],
     remaining: mob(0n),
   });
-  await pay([part(4n, { to: other }), part(1n)]);
+  await pay([part(4n, { to: other }), part(1n)], { idempotencyKey: createIdempotencyKey() });
   expect(await payer[INTERNALS].readRequestTotal(request)).toMatchObject({
     paid: [mob(4n)],
     hasUnknownShare: false,

@@ -110,7 +110,7 @@ describe("a wallet", () => {
     const absent = { code: "SignerUnavailable", cause: { code: "DeviceNotConnected" } };
     await expect(wallet.sync()).rejects.toMatchObject(absent);
     expect(wallet.snapshot.balance()).toEqual({ total: 0n, spendable: 0n, unverified: 9n * MOB - FEE });
-    await expect(wallet.pay(toBob)).rejects.toMatchObject(absent);
+    await expect(wallet.pay(toBob, { idempotencyKey: "second" })).rejects.toMatchObject(absent);
     device.plugIn();
     expect((await wallet.sync()).balance().spendable).toBe(9n * MOB - FEE);
   });

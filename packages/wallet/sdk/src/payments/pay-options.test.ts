@@ -49,8 +49,8 @@ test("a payment respects its explicit inputs, maximum input value and tombstone 
   const { outputs } = await wallet.sync();
   const [large] = outputs.filter(({ amount }) => amount.value === 2n * MOB);
   const to = bob.defaultSubaddress;
-  await (await wallet.pay({ to, amount: 1n }, { inputs: [large!.txOut.publicKey] })).confirmed(QUICKLY);
-  await (await wallet.pay({ to, amount: 1n }, { maxInputValue: MOB })).confirmed(QUICKLY);
+  await (await wallet.pay({ to, amount: 2n }, { inputs: [large!.txOut.publicKey] })).confirmed(QUICKLY);
+  await (await wallet.pay({ to, amount: 3n }, { maxInputValue: MOB })).confirmed(QUICKLY);
   const spent = (await wallet.sync()).outputs.filter(({ spentIn }) => spentIn !== undefined);
   expect(spent.map(({ amount }) => amount.value).sort()).toEqual([MOB, 2n * MOB]);
   const payment = await wallet.prepare({ to, amount: 1n }, { tombstoneBlock: 8n });

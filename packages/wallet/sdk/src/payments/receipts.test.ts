@@ -11,6 +11,7 @@ import { verifyReserve } from "../swaps/reserve-proof.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
+import { createIdempotencyKey } from "./model/random-key.ts";
 
 const alice = AccountKey.random();
 const bob = AccountKey.random();
@@ -84,7 +85,9 @@ test("a payment request is paid through its code, and matched by its id", async 
   expect(paid.get(request.id)).toMatchObject([{ amount: MOB, tokenId: 0n, subaddressIndex: 7n }]);
   expect(paid.get(id)).toBeUndefined();
   // Change on an ordinary subaddress also has the request's id in its memo.
-  await (await payer.pay({ to: request.uri }, { changeTo: 1n })).confirmed(QUICKLY);
+  await (
+    await payer.pay({ to: request.uri }, { changeTo: 1n, idempotencyKey: createIdempotencyKey() })
+  ).confirmed(QUICKLY);
   expect((await payer.sync()).paidRequests().size).toBe(0);
   expect((await payer.history()).entries[0]).toMatchObject({
     kind: "sent",

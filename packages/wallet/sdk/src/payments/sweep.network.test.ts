@@ -5,6 +5,7 @@ import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { readOutcome } from "./model/outcome.ts";
+import { createIdempotencyKey } from "./model/random-key.ts";
 import { Pipeline } from "./pipeline.ts";
 import type { Quote } from "./quote.ts";
 
@@ -180,7 +181,9 @@ test("fixes its amount after earlier payments that are being built or waiting fo
   const ledger = fund(1);
   await using wallet = await walletOf(alice, ledger);
   ledger.fates.push("forgotten", "appended", "forgotten");
-  const earlier = [1, 2].map(() => wallet.pay({ to: cold, amount: MOB / 4n }, QUICKLY));
+  const earlier = [1, 2].map(() =>
+    wallet.pay({ to: cold, amount: MOB / 4n }, { ...QUICKLY, idempotencyKey: createIdempotencyKey() }),
+  );
   expect((await wallet.sweep(cold, key)).amount).toBe(MOB / 2n - 3n * FEE);
   await Promise.all(earlier);
 });
@@ -263,7 +266,9 @@ test.each([
   // A payment counts as later once the sweep has started to wait for the first one.
   await vi.waitUntil(() => waitForEnd.mock.calls.length > 0, { timeout: 30_000 });
   await wallet.pay({ to: cold, amount: MOB }, QUICKLY);
-  const waiting = count > 1n && wallet.pay({ to: cold, amount: MOB }, QUICKLY);
+  const waiting =
+    count > 1n &&
+    wallet.pay({ to: cold, amount: MOB }, { ...QUICKLY, idempotencyKey: createIdempotencyKey() });
   await vi.waitUntil(() => wallet.openPayments.length > count, { timeout: 30_000 });
   ledger.fates.push("appended");
   await ledger.propose(ledger.proposed[0]!);

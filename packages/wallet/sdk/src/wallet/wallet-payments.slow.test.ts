@@ -148,7 +148,7 @@ describe("a payment", () => {
     expect(sent.fee).toBe(10n ** 9n);
     expect(await sent.confirmed()).toBe(2n);
     expect(inputsOf(2)).toEqual(inputsOf(1));
-    await expect(wallet.pay(payment, { fee: 5n })).rejects.toMatchObject({
+    await expect(wallet.pay({ ...payment, amount: 1n }, { fee: 5n })).rejects.toMatchObject({
       data: { result: "TxFeeError" },
     });
   });
@@ -180,7 +180,9 @@ describe("a payment", () => {
   });
 
   test("waits for the change of other payments, but only if that would cover it", async () => {
-    const payments = [1, 2, 3].map(() => wallet.pay({ ...payment, amount: 18n * 10n ** 11n }, quickly));
+    const payments = [-1n, 0n, 1n].map((extra) =>
+      wallet.pay({ ...payment, amount: 18n * 10n ** 11n + extra }, quickly),
+    );
     await expect(wallet.pay({ ...payment, amount: 6n * MOB })).rejects.toMatchObject({
       code: "InsufficientFunds",
     });

@@ -1,5 +1,6 @@
 import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { beforeEach, describe, expect, test } from "vitest";
+import { createIdempotencyKey } from "../payments/model/random-key.ts";
 import { toMob } from "../testing/history.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, MOB, readSigned } from "../testing/people.ts";
@@ -122,8 +123,8 @@ describe("wallet", () => {
   test("uses different inputs for concurrent payments", async () => {
     ledger.fund(alice.defaultSubaddress, [2n * MOB, 2n * MOB, 2n * MOB]);
     const [first, second] = await Promise.all([
-      wallet.pay(toBob(MOB)),
-      wallet.pay(toBob(MOB)),
+      wallet.pay(toBob(MOB), { idempotencyKey: createIdempotencyKey() }),
+      wallet.pay(toBob(MOB), { idempotencyKey: createIdempotencyKey() }),
       wallet.sync(),
     ]);
     const images = [...first.keyImages, ...second.keyImages].map((keyImage) => keyImage.join());

@@ -5,33 +5,27 @@ import type { WalletRecords } from "../../store/wallet-records.ts";
 import { canonicalLeg, canonicalTerms, payeesOf } from "../model/terms.ts";
 import type { Intent } from "../plan/intent.ts";
 
-/** The request that a keyless payment was made for. */
-export interface KeylessOrigin {
-  /** The result of `identifyPayment` or `identifySweep`. */
-  readonly request: string;
-  /** The wallet object that made the payment. */
-  readonly caller: string;
-}
-
 /** A payment in the list of the keyless payments with an equal request. */
 export interface KeylessEntry {
   readonly id: string;
-  readonly caller: string;
   /** Whether the latest call for the payment has not succeeded, because it is running, has failed or was interrupted. */
   readonly isMarked: boolean;
+  /** When a wallet object that had sent or waited for the payment saw it paid, in Unix milliseconds, or 0 if none has. */
+  readonly paidAt: bigint;
 }
 
-/** The record kind of an origin. The record's id is the payment's id. */
+/** The record kind of an origin, which is the request that a keyless payment was made for. The record's id is the payment's id. */
 const ORIGIN = "keyless payment";
 /** The record kind of a list. The record's id is the request. */
 const LIST = "keyless request";
 
-const originCodec = message<KeylessOrigin>("KeylessOrigin", { request: f.string(1), caller: f.string(2) });
+// Field 2 of an origin and of an entry is reserved, because stores may have a string there.
+const originCodec = message<{ readonly request: string }>("KeylessOrigin", { request: f.string(1) });
 
 const listCodec = message<{ readonly entries: readonly KeylessEntry[] }>("KeylessList", {
   entries: f.repeated(
     1,
-    message<KeylessEntry>("KeylessEntry", { id: f.string(1), caller: f.string(2), isMarked: f.bool(3) }),
+    message<KeylessEntry>("KeylessEntry", { id: f.string(1), isMarked: f.bool(3), paidAt: f.uint64(4) }),
   ),
 });
 
@@ -51,14 +45,14 @@ function hash(parts: readonly string[]): string {
   return bytesToHex(blake2b256("mobilecoin-ts keyless request", utf8(JSON.stringify(parts))));
 }
 
-/** Returns a payment's origin, or undefined if its first call had a key. */
-export async function findOrigin(records: WalletRecords, id: string): Promise<KeylessOrigin | undefined> {
+/** Returns a payment's request, or undefined if its first call had a key. */
+export async function findOrigin(records: WalletRecords, id: string): Promise<string | undefined> {
   const bytes = await records.get(ORIGIN, id);
-  return bytes && originCodec.decode(bytes);
+  return bytes && originCodec.decode(bytes).request;
 }
 
-export async function storeOrigin(records: WalletRecords, id: string, origin: KeylessOrigin): Promise<void> {
-  await records.update(ORIGIN, id, () => originCodec.encode(origin));
+export async function storeOrigin(records: WalletRecords, id: string, request: string): Promise<void> {
+  await records.update(ORIGIN, id, () => originCodec.encode({ request }));
 }
 
 /** Returns a request's payments in the order of their calls. */

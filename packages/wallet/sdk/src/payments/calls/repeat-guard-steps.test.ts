@@ -1,13 +1,12 @@
 /** Runs the guard's steps in exact orders, on a real journal and store. No transaction is built. */
 import { AccountKey } from "@mobilecoin-ts/account";
-import { beforeEach, describe, expect, test, vi } from "vitest";
-import type { SdkError } from "../../error.ts";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { memoryStore } from "../../store/memory-store.ts";
 import { SealedStore } from "../../store/sealed-store.ts";
 import { createAttempt } from "../../testing/attempts.ts";
 import { Journal } from "../journal/journal.ts";
 import type { Verdict } from "../journal/state.ts";
-import type { KeylessCall } from "../model/keyless.ts";
+import { type KeylessCall, REPEAT_MS } from "../model/keyless.ts";
 import { readEntries } from "./keyless-records.ts";
 import { type GuardedCall, RepeatGuard } from "./repeat-guard.ts";
 
@@ -31,7 +30,15 @@ beforeEach(() => {
   old = new Set();
   wallet = new Wallet();
   other = new Wallet();
+  vi.useFakeTimers({ toFake: ["Date"] });
 });
+afterEach(() => vi.useRealTimers());
+
+/** Lets ten minutes pass after a payment. */
+function age(id: string): void {
+  old.add(id);
+  vi.setSystemTime(Date.now() + REPEAT_MS);
+}
 
 /** The parts of a wallet object that the guard uses. */
 class Wallet {
@@ -146,23 +153,18 @@ describe("a mark", () => {
     await expect(wallet.pay("b")).rejects.toMatchObject(repeats("a"));
   });
 
-  test("is cleared by another wallet object, which does not become the payment's owner", async () => {
+  test("is cleared by another wallet object", async () => {
     await wallet.interrupt("a", 1n);
     await other.start("a", KEYED).succeed();
-    await expect(other.pay("b")).rejects.toMatchObject(repeats("a"));
+    await expect(wallet.pay("b")).rejects.toMatchObject(repeats("a"));
+    age("a");
     await wallet.pay("c");
-    expect(await readList()).toEqual(["a", "c"]);
-  });
-
-  test("does not reject a call while the same wallet object waits for the payment", async () => {
-    await wallet.pay("a");
-    wallet.start("a", KEYED);
-    await wallet.pay("b");
-    expect(await readList()).toEqual(["a!", "b"]);
+    expect(await readList()).toEqual(["c"]);
   });
 
   test("that could not be stored blocks keyless calls until it is stored", async () => {
     await wallet.pay("a", 1n);
+    age("a");
     const update = vi.spyOn(records, "update").mockRejectedValue(OUTAGE);
     expect(await wallet.start("a", KEYED).fail()).toBe(FAILURE);
     await expect(wallet.guard.check("b", REQUEST, undefined)).rejects.toBe(OUTAGE);
@@ -180,22 +182,9 @@ describe("a mark", () => {
 
   test("is written only once, so that it cannot overwrite a later one", async () => {
     await wallet.pay("a", 1n);
+    age("a");
     await other.start("a", KEYED).fail();
     await expect(wallet.pay("b")).rejects.toMatchObject(repeats("a"));
-  });
-
-  test.each([
-    { outcome: "succeeds", task: () => Promise.resolve(), expected: undefined },
-    { outcome: "fails", task: () => Promise.reject(FAILURE), expected: "RepeatedPayment" },
-  ])("follows a call that $outcome during a check, before the store does", async ({ task, expected }) => {
-    await wallet.interrupt("a", 1n);
-    precede("get", () => wallet.guard.run("a", KEYED, task).catch(() => {}));
-    const checked = wallet.guard.check("b", REQUEST, undefined);
-    // The check now has an earlier step to save, and the call runs during that step's read.
-    void wallet.guard.acknowledge("keyed");
-    expect(await checked.catch((error: SdkError) => error.code)).toBe(expected);
-    // A second check, after a sync, would hide a wrong result of the first one.
-    expect(wallet.sync).toHaveBeenCalledTimes(expected === undefined ? 0 : 1);
   });
 
   test("is not written by a closed wallet", async () => {
@@ -236,7 +225,7 @@ describe("a check", () => {
 
   test("names the latest payment, even if its sync fails", async () => {
     await wallet.pay("a");
-    await wallet.pay("b");
+    await wallet.pay("b", undefined, APPROVED);
     other.sync.mockRejectedValue(new Error("offline"));
     await expect(other.pay("c")).rejects.toMatchObject(repeats("b"));
   });
@@ -331,41 +320,51 @@ describe("a claim", () => {
     await expect(call.claim()).rejects.toMatchObject(repeats("a"));
   });
 
-  test("spares its wallet object's call that started later, but was listed first", async () => {
-    const call = wallet.start("b");
+  test("supersedes a call from before a restart", async () => {
     await wallet.startAdmitted("a");
-    await call.admit();
-    await call.claim();
-    expect(await isSuperseded("a")).toBe(false);
-  });
-
-  test.each([
-    { running: ["a"], expected: false },
-    { running: [], expected: true },
-  ])("supersedes a call from before a restart unless it is in $running", async ({ running, expected }) => {
-    await wallet.startAdmitted("a", { keyless: { caller: "app" } });
-    await new Wallet().pay("b", 1n, { caller: "app", running });
-    expect(await isSuperseded("a")).toBe(expected);
+    await new Wallet().pay("b", 1n);
+    expect(await isSuperseded("a")).toBe(true);
   });
 });
 
-describe("concurrent calls of a wallet object", () => {
-  test("are separate payments, even if the earlier one fails before the later one is checked", async () => {
-    const earlier = await wallet.startAdmitted("a");
-    await wallet.store("a");
-    const later = wallet.start("b");
-    await earlier.fail();
-    await later.admit();
-    await later.claim();
-    await expect(wallet.pay("c")).rejects.toMatchObject(repeats("a"));
+describe("a running call without a payment", () => {
+  test("rejects its wallet object's later calls, unless they are approved", async () => {
+    wallet.busy.add("a").add("b");
+    await wallet.startAdmitted("a");
+    await expect(wallet.startAdmitted("b")).rejects.toMatchObject(repeats("a"));
+    await expect(wallet.startAdmitted("c")).rejects.toMatchObject(repeats("a"));
+    await wallet.startAdmitted("d", { keyless: APPROVED });
+  });
+});
+
+describe("a paid payment", () => {
+  test("rejects calls for ten minutes after its wallet saw it paid, however old it is otherwise", async () => {
+    await wallet.pay("a");
+    age("a");
+    await wallet.store("a", 1n);
+    await wallet.start("a", KEYED).succeed();
+    vi.setSystemTime(Date.now() + REPEAT_MS - 1);
+    await expect(other.pay("b")).rejects.toMatchObject(repeats("a"));
+    vi.setSystemTime(Date.now() + 1);
+    await other.pay("b");
   });
 
-  test("are separate payments if the later one stores its payment first", async () => {
-    const earlier = wallet.start("a");
-    await wallet.startAdmitted("b");
-    await wallet.store("b");
-    await earlier.admit();
-    expect(await readList()).toEqual(["b!", "a!"]);
+  test("rejects its wallet object's calls even if that time could not be stored", async () => {
+    await wallet.pay("a");
+    age("a");
+    const update = records.update.bind(records);
+    vi.spyOn(records, "update").mockImplementation((kind, ...rest) =>
+      kind === "keyless request" ? Promise.reject(OUTAGE) : update(kind, ...rest),
+    );
+    await wallet.store("a", 1n);
+    await expect(wallet.guard.check("b", REQUEST, undefined)).rejects.toMatchObject(repeats("a"));
+  });
+
+  test("does not become recent because a later run finds it in the ledger", async () => {
+    await wallet.pay("a");
+    age("a");
+    await other.store("a", 1n);
+    await other.pay("b");
   });
 });
 
@@ -373,43 +372,30 @@ describe("a list", () => {
   test("retains a failed call only while the wallet may still send its payment", async () => {
     await wallet.pay("paid", 1n);
     wallet.busy.add("busy");
-    for (const id of ["a", "busy", "b"]) await (await wallet.startAdmitted(id)).fail();
+    for (const id of ["a", "busy", "b"]) await (await wallet.startAdmitted(id, { keyless: APPROVED })).fail();
     expect(await readList()).toEqual(["paid", "busy!"]);
   });
 
-  test.each([
-    { blocks: [1n, 2n, 3n], latest: "c" },
-    { blocks: [3n, 1n, 2n], latest: "a" },
-    { blocks: [1n, 3n, 2n], latest: "b" },
-    { blocks: [2n, 2n, 2n], latest: "c" },
-  ])("retains only $latest of a wallet object's paid payments", async ({ blocks, latest }) => {
-    const ids = ["a", "b", "c"];
-    for (const id of ids) await wallet.pay(id);
-    for (const [index, id] of ids.entries()) await wallet.store(id, blocks[index]);
-    await wallet.pay("next");
-    expect(await readList()).toEqual([latest, "next"]);
-  });
-
-  test("retains pending and marked payments, and each wallet object's recent one", async () => {
-    await wallet.pay("pending");
-    await wallet.pay("own", 2n);
-    await wallet.interrupt("marked", 3n);
-    await other.pay("foreign", 4n, APPROVED);
-    await other.pay("next", 5n, APPROVED);
-    expect(await readList()).toEqual(["pending", "own", "marked!", "foreign", "next"]);
+  test("retains pending, recent and marked payments", async () => {
+    await wallet.interrupt("marked", 1n);
+    age("marked");
+    await wallet.pay("pending", undefined, APPROVED);
+    await wallet.pay("recent", 2n, APPROVED);
+    await other.pay("next", 3n, APPROVED);
+    expect(await readList()).toEqual(["marked!", "pending", "recent", "next"]);
   });
 
   test("drops the payments that are no longer recent", async () => {
     for (const id of ["a", "b", "c"]) {
       await new Wallet().pay(id, 1n);
-      old.add(id);
+      age(id);
     }
     expect(await readList()).toEqual(["c"]);
   });
 
   test("retains an old payment that was marked again after the admission", async () => {
     await other.pay("a", 1n);
-    old.add("a");
+    age("a");
     const call = await wallet.startAdmitted("b");
     await other.start("a", KEYED).fail();
     await call.claim();
@@ -421,7 +407,7 @@ describe("a failed call", () => {
   test("names the payment that has overtaken it", async () => {
     const call = await wallet.startAdmitted("a");
     await other.pay("b", 1n);
-    await other.startAdmitted("c");
+    await other.startAdmitted("c", { keyless: APPROVED });
     expect(await call.fail()).toMatchObject(repeats("b"));
   });
 
@@ -433,13 +419,19 @@ describe("a failed call", () => {
     expect(await call.fail()).toMatchObject(repeats("d"));
   });
 
-  test("throws its own error if the other payments are its own, unsent or old", async () => {
+  test("throws its own error if the other payments are unsent or old", async () => {
     await other.pay("old", 1n);
-    old.add("old");
-    await wallet.startAdmitted("own");
-    await wallet.store("own");
+    age("old");
     const call = await wallet.startAdmitted("a");
     await other.startAdmitted("unsent", { keyless: APPROVED });
+    expect(await call.fail()).toBe(FAILURE);
+  });
+
+  test("throws its own error if it was cancelled, and only earlier calls are listed", async () => {
+    await wallet.pay("old", 1n);
+    age("old");
+    const call = await wallet.startAdmitted("a");
+    await wallet.journal.apply({ id: "a", terms }, { type: "cancelRequested", isFinal: false });
     expect(await call.fail()).toBe(FAILURE);
   });
 

@@ -2,7 +2,6 @@ import { setImmediate } from "node:timers/promises";
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { SdkError } from "../../error.ts";
-import { REPEAT_MS } from "../../history/possible-repeats.ts";
 import { mainnet } from "../../network/mainnet.ts";
 import { SimulatedPhone } from "../../react-native/testing/simulated-phone.ts";
 import { memoryStore } from "../../store/memory-store.ts";
@@ -12,6 +11,7 @@ import { ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../
 import type { OpenWallet } from "../../wallet/opened-wallet.ts";
 import { openWallet as openInWorker } from "../../worker/open-wallet.ts";
 import { serveWallets } from "../../worker/serve-wallets.ts";
+import { REPEAT_MS } from "../model/keyless.ts";
 import { readOutcome } from "../model/outcome.ts";
 
 const phrase = generateMnemonic();
@@ -52,14 +52,17 @@ async function readEarlierId(call: Promise<unknown>): Promise<string> {
   if (!(error instanceof SdkError && error.is("RepeatedPayment"))) throw new Error(`not rejected: ${error}`);
   expect([error.retryable, error.data.idempotencyKey]).toEqual([false, undefined]);
   expect(readOutcome(error)).toEqual({ outcome: "unknown", idempotencyKey: undefined });
+  expect(error.message).toContain(error.data.earlierPaymentId);
   return error.data.earlierPaymentId;
 }
 
-test.each<[string, (wallet: OpenWallet, options: object) => Promise<unknown>]>([
+const CALLS: [string, (wallet: OpenWallet, options: object) => Promise<unknown>][] = [
   ["pay", (wallet, options) => wallet.pay(order, options)],
   ["sweep", (wallet, options) => wallet.sweep(shop, options)],
   ["gifts.create", (wallet, options) => wallet.gifts.create(MOB, options)],
-])("an interrupted %s rejects its repeats until it is resumed", async (_, call) => {
+];
+
+test.each(CALLS)("an interrupted %s rejects its repeats until it is resumed", async (_, call) => {
   await using first = await open();
   await expect(call(first, abortingAfterProposal())).rejects.toThrow();
   const idempotencyKey = await readEarlierId(call(first, QUICKLY));
@@ -75,21 +78,63 @@ test.each<[string, (wallet: OpenWallet, options: object) => Promise<unknown>]>([
   expect(listTransactions(ledger)).toHaveLength(2);
 });
 
-test("a wallet object repeats its own payments, and another one waits until they are not recent", async () => {
-  await using first = await open();
-  const concurrent = await Promise.all([first.pay(order, QUICKLY), first.pay(order, QUICKLY)]);
-  await Promise.all(concurrent.map((payment) => payment.confirmed(QUICKLY)));
-  await (await first.pay(order, QUICKLY)).confirmed(QUICKLY);
-  const latest = await first.pay(order, QUICKLY);
-  await latest.confirmed(QUICKLY);
-  expect(listTransactions(ledger)).toHaveLength(4);
+test.each(CALLS)("of concurrent calls of %s, one pays, and the others name it", async (_, call) => {
+  await using wallet = await open();
+  const [first, ...others] = [1, 2, 3].map(() => call(wallet, QUICKLY));
+  const named = await Promise.all(others.map(readEarlierId));
+  await first;
+  const [payment] = (await wallet.payments()).payments;
+  expect(named).toEqual([payment?.id, payment?.id]);
+  expect(await readEarlierId(call(wallet, QUICKLY))).toBe(payment?.id);
+  expect(listTransactions(ledger)).toHaveLength(1);
+});
 
-  await using second = await open();
+test("a payment rejects its repeats while it is open and for ten minutes, but a key pays again", async () => {
+  await using wallet = await open();
+  await using other = await open();
+  ledger.fate = "forgotten";
+  const payment = await wallet.pay(order, QUICKLY);
+  leaveRecentPast();
+  expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
+
+  // The block has no timestamp, and the payment was created more than ten minutes before it.
+  ledger.fate = "appended";
+  await payment.confirmed({ ...QUICKLY, resubmitInterval: 1 });
+  await wallet.pay(order, { ...QUICKLY, idempotencyKey: "second order" });
   vi.setSystemTime(Date.now() + REPEAT_MS - 1);
-  expect(await readEarlierId(second.pay(order))).toBe(latest.id);
+  for (const caller of [wallet, other]) expect(await readEarlierId(caller.pay(order))).toBe(payment.id);
   vi.setSystemTime(Date.now() + 1);
-  await second.pay(order, QUICKLY);
-  expect(listTransactions(ledger)).toHaveLength(5);
+  await wallet.pay(order, QUICKLY);
+  expect(listTransactions(ledger)).toHaveLength(3);
+});
+
+test("a retry is rejected while the first call waits before it has a record", async () => {
+  await using wallet = await open();
+  const reached = Promise.withResolvers<void>();
+  const approved = Promise.withResolvers<void>();
+  const authorize = () => {
+    reached.resolve();
+    return approved.promise;
+  };
+  const first = wallet.pay(order, { ...QUICKLY, authorize });
+  await reached.promise;
+  const named = await readEarlierId(wallet.pay(order, QUICKLY));
+  approved.resolve();
+  expect((await first).id).toBe(named);
+  expect(listTransactions(ledger)).toHaveLength(1);
+});
+
+test("a retry is rejected while the first call waits for change", async () => {
+  await using wallet = await open();
+  ledger.fate = "forgotten";
+  const holder = await wallet.pay({ to: shop, amount: 16n * MOB }, QUICKLY);
+  const first = wallet.pay(order, QUICKLY);
+  await vi.waitUntil(async () => (await wallet.payments()).payments.length === 2);
+  const named = await readEarlierId(wallet.pay(order, QUICKLY));
+  ledger.fate = "appended";
+  await holder.confirmed({ ...QUICKLY, resubmitInterval: 1 });
+  expect((await first).id).toBe(named);
+  expect(listTransactions(ledger)).toHaveLength(2);
 });
 
 test("only an equal keyless request is rejected", async () => {
@@ -107,24 +152,28 @@ test("only an equal keyless request is rejected", async () => {
   expect(listTransactions(ledger)).toHaveLength(5);
 });
 
-test("an aborted wait marks a payment again, and an unpaid payment rejects nothing", async () => {
+test("an unpaid payment rejects nothing, even if it was interrupted", async () => {
   await using wallet = await open();
-  await using other = await open();
   ledger.fate = "forgotten";
   const payment = await wallet.pay(order, QUICKLY);
-  leaveRecentPast();
-  expect(await readEarlierId(other.pay(order))).toBe(payment.id);
+  await expect(payment.confirmed({ signal: AbortSignal.abort() })).rejects.toThrow();
+  for (let block = 0; block < 51; block++) ledger.fund(shop, [1n]);
+  await wallet.close();
 
-  const abort = () => expect(payment.confirmed({ signal: AbortSignal.abort() })).rejects.toThrow();
-  await abort();
+  ledger.fate = "appended";
+  await using other = await open();
+  await (await other.pay(order, QUICKLY)).confirmed(QUICKLY);
+});
+
+test("an aborted wait marks a payment again", async () => {
+  await using wallet = await open();
+  const payment = await wallet.pay(order, QUICKLY);
+  await expect(payment.confirmed({ signal: AbortSignal.abort() })).rejects.toThrow();
+  await wallet.sync();
+  leaveRecentPast();
   expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
   await wallet.submit(payment, QUICKLY);
   await wallet.pay(order, QUICKLY);
-
-  await abort();
-  for (let block = 0; block < 51; block++) ledger.fund(shop, [1n]);
-  ledger.fate = "appended";
-  await (await other.pay(order, QUICKLY)).confirmed(QUICKLY);
 });
 
 test("of two wallet objects that race, one pays, and the other names that payment", async () => {
@@ -213,19 +262,17 @@ test.each([true, false])(
   },
 );
 
-test("a React Native wallet is one wallet object across the crashes of its engine", async () => {
+test("a React Native wallet pays once across the crashes of its engine", async () => {
   const phone = new SimulatedPhone(ledger);
   await using wallet = await phone.open({ account: phrase, store });
   phone.onStep = () => {
     if (ledger.proposed.length > 0 && phone.views.length === 1) phone.view.terminate();
   };
-  await (await wallet.pay(order)).confirmed();
+  const payment = await wallet.pay(order);
+  await payment.confirmed();
   phone.view.terminate();
-  await (await wallet.pay(order)).confirmed();
-  expect(listTransactions(ledger)).toHaveLength(2);
-
-  await using other = await new SimulatedPhone(ledger).open({ account: phrase, store });
-  await readEarlierId(other.pay(order));
+  expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
+  expect(listTransactions(ledger)).toHaveLength(1);
 });
 
 test("a repeat that the user has approved is paid, and rejects later ones", async () => {
@@ -244,8 +291,8 @@ test("a call that fails without paying leaves the earlier payments listed", asyn
   await using first = await open();
   const payment = await first.pay(order, QUICKLY);
   await payment.confirmed(QUICKLY);
-  await expect(first.pay(order, { maxFee: 1n })).rejects.toMatchObject({ code: "FeeTooHigh" });
-  await expect(first.pay(order, { maxFee: 1n })).rejects.toMatchObject({ code: "FeeTooHigh" });
+  const approved = { idempotencyKey: "generated", keyless: { isApproved: true }, maxFee: 1n };
+  await expect(first.pay(order, approved)).rejects.toMatchObject({ code: "FeeTooHigh" });
   await using second = await open();
   expect(await readEarlierId(second.pay(order))).toBe(payment.id);
 });
@@ -263,38 +310,25 @@ test("a paid payment whose later call failed keeps rejecting, even after approve
   expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
 });
 
-test("a wallet object's latest paid payment stays listed when its earlier ones are removed", async () => {
-  await using first = await open();
-  await (await first.pay(order, QUICKLY)).confirmed(QUICKLY);
-  const latest = await first.pay(order, QUICKLY);
-  await latest.confirmed(QUICKLY);
-  ledger.fate = "forgotten";
-  await first.pay(order, QUICKLY);
-  await first.close();
-  for (let block = 0; block < 51; block++) ledger.fund(shop, [1n]);
-
-  await using second = await open();
-  expect(await readEarlierId(second.pay(order))).toBe(latest.id);
-});
-
-test("a running call that has stored its transaction does not reject its wallet's next one", async () => {
+test("a running call that has stored its transaction rejects a retry without waiting for the node", async () => {
   await using wallet = await open();
   const next = Promise.withResolvers<unknown>();
   const propose = ledger.propose.bind(ledger);
   vi.spyOn(ledger, "propose").mockImplementationOnce(async (tx) => {
-    next.resolve(wallet.pay(order, QUICKLY));
+    next.resolve(readEarlierId(wallet.pay(order, QUICKLY)));
     await next.promise.catch(() => {});
     return propose(tx);
   });
-  await Promise.all([wallet.pay(order, QUICKLY), next.promise]);
-  expect(listTransactions(ledger)).toHaveLength(2);
+  const [payment, named] = await Promise.all([wallet.pay(order, QUICKLY), next.promise]);
+  expect(named).toBe(payment.id);
+  expect(listTransactions(ledger)).toHaveLength(1);
 });
 
 test("a keyless call that its layer repeats is not rejected by a later payment", async () => {
   await using first = await open();
   const options = { ...QUICKLY, idempotencyKey: "generated", keyless: {} };
-  await first.pay(order, options);
-  await first.pay(order, QUICKLY);
+  await (await first.pay(order, options)).confirmed(QUICKLY);
+  await first.pay(order, { ...options, idempotencyKey: "later", keyless: { isApproved: true } });
   await using second = await open();
   expect((await second.pay(order, options)).id).toBe("generated");
   expect(listTransactions(ledger)).toHaveLength(2);

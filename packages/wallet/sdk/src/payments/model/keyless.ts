@@ -1,11 +1,10 @@
 // Pages and hooks load this module, so it must not import cryptography.
 
+/** The time during which an equal payment may be an accidental repeat, in milliseconds. */
+export const REPEAT_MS = 10 * 60_000;
+
 /** @internal The facts about a public call that had no idempotency key. */
 export interface KeylessCall {
-  /** Identifies the app's wallet object, if that outlives the wallet that runs the call. */
-  readonly caller?: string;
-  /** The payments of that object's other calls in progress. */
-  readonly running?: readonly string[];
   /** Whether the user has seen the earlier payments and chosen to pay anyway. The payment is then only recorded. */
   readonly isApproved?: boolean;
 }

@@ -96,7 +96,9 @@ test("a signal and close both interrupt a payment whose sync has stalled", async
   const wallet = await walletOf(shop, ledger, store);
   const stop = new AbortController();
   const aborted = expect(wallet.pay(invoice, { signal: stop.signal })).rejects.toThrow("enough");
-  const closed = expect(wallet.pay(invoice)).rejects.toMatchObject({ code: "OutcomeUnknown" });
+  const closed = expect(wallet.pay({ ...invoice, amount: 1n })).rejects.toMatchObject({
+    code: "OutcomeUnknown",
+  });
   await vi.waitFor(() => expect(networkState).toHaveBeenCalled(), 60_000);
   stop.abort(new Error("enough"));
   await aborted;

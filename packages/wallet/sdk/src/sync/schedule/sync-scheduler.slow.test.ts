@@ -720,7 +720,10 @@ describe("a payment after a quote", () => {
     ).defaultSubaddress;
     const payee = { to, amount: MOB };
     await wallet.quote(payee);
-    const readCalls = async (call: () => Promise<unknown> = () => wallet.pay(payee)) => {
+    const readCalls = async (
+      call: () => Promise<unknown> = () =>
+        wallet.pay({ ...payee, paymentRequestId: BigInt(memory.proposed.length + 1) }),
+    ) => {
       server.calls.length = 0;
       await call();
       return [...server.calls];
