@@ -261,6 +261,13 @@ describe("a check", () => {
 });
 
 describe("an admission", () => {
+  test("rejects a listed call once an earlier one has a payment", async () => {
+    await wallet.startAdmitted("a");
+    await other.startAdmitted("b");
+    await wallet.store("a");
+    await expect(new Wallet().startAdmitted("b")).rejects.toMatchObject(repeats("a"));
+  });
+
   test("lists nothing for an aborted call", async () => {
     const call = wallet.start("a", { keyless: APPROVED, signal: AbortSignal.abort(FAILURE) });
     await expect(call.admit()).rejects.toBe(FAILURE);
@@ -358,6 +365,12 @@ describe("a paid payment", () => {
     );
     await wallet.store("a", 1n);
     await expect(wallet.guard.check("b", REQUEST, undefined)).rejects.toMatchObject(repeats("a"));
+  });
+
+  test("rejects calls while it is recent, even if its own wallet never saw it paid", async () => {
+    await wallet.pay("a");
+    await other.store("a", 1n);
+    await expect(other.pay("b")).rejects.toMatchObject(repeats("a"));
   });
 
   test("does not become recent because a later run finds it in the ledger", async () => {
