@@ -33,6 +33,14 @@ describe("a saved list has the same payments", () => {
   ])("with %s", (_, content) => expect(readPayments(content)).toEqual(readPayments(CLEAN)));
 });
 
+test.each(["Ruto 👨\u200d🔬", "علی\u200cرضا"])(
+  "keeps the joiner in the name %s, but not in an id",
+  (name) => {
+    const [, row] = read(CLEAN.replace("b-2,Ben", `b\u200d-2,${name}`));
+    expect(row).toMatchObject({ name, identity: "id b-2" });
+  },
+);
+
 test("identifies a row without an id by its decoded address and token", () => {
   expect(readPayments(`address,amount (MOB)\nmob:///b58/${ann},1`)).toEqual(
     readPayments(`address,amount\n${ann},1 MOB`),

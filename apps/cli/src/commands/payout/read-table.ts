@@ -13,6 +13,8 @@ const MAX_ROWS = 5_000;
 const MAX_TITLE_LINES = 50;
 const SEPARATORS = [",", ";", "\t", "|"];
 const LINE_ENDS = ["\r\n", "\n", "\r"];
+/** The invisible characters, except for the joiners that are part of an emoji or of a name in a script such as Persian. */
+const INVISIBLE = /(?!(?<=[^\p{ASCII}\p{Cf}\s])\p{Join_Control}[^\p{ASCII}\p{Cf}\s])\p{Cf}/gu;
 
 export interface TableOptions extends ColumnOptions {
   /** The encoding of a file without a byte order mark. Defaults to UTF-8. */
@@ -79,7 +81,7 @@ function readTitle(title: string, delimiter: string): readonly TableRow[] {
 }
 
 function cleanCell(cell: string): string {
-  return cell.replace(/\p{Cf}/gu, "").trim();
+  return cell.replace(INVISIBLE, "").trim();
 }
 
 function readHeadings(line: string, delimiter: string): readonly string[] {

@@ -56,6 +56,10 @@ test("one row's token does not apply to the others", () => {
   expect(() => read(list, { token: 0n })).toThrow(/^rows 3-4: the token is missing/);
 });
 
+test("one cell without a heading makes its column unknown", () => {
+  expect(() => read("id;address;amount;\na;ANN;5;\nb;ANN;5;EUR", { token: 0n })).toThrow("unknown column 4");
+});
+
 test("a column that an option names is known", () => {
   const options = { token: 0n, amountColumn: "Сумма", nameColumn: "Имя" };
   expect(read("Имя;address;Сумма\nИван;ANN;5", options)).toEqual(FIVE_MOB);
@@ -118,6 +122,8 @@ test.each<[string, ListOptions]>([
   ["address;amount;unit\nANN;5;mMOB", { nameColumn: "unit" }],
   ["address;amount;unit\nANN;5;1000", {}],
   ["address;amount;units\nANN;5;EUR", {}],
+  ["address;amount;units\nANN;5;x1000", {}],
+  ["address;amount;units\nANN;5;1000 EUR", {}],
   ["address;amount;decimals\nANN;5;12", {}],
   ["address;amount;Währung\nANN;5;Schweizer Franken", {}],
   ["address;amount;Currency code\nANN;5;eUSD", {}],
@@ -133,6 +139,7 @@ test.each<[string, ListOptions]>([
 });
 
 test.each<[string, ListOptions]>([
+  ["address;amount (MOB);token\nANN;5 MOB;MOB", {}],
   ["Converted from EUR at 1 MOB = 0.25 USD\naddress;amount (MOB)\nANN;5", {}],
   ["address;amount (MOB);gross (EUR);original currency;note\nANN;5;6;EUR;pay in USD", {}],
   ["address;amount (MOB);fee (picoMOB);units;business unit;unit\nANN;5;400;12;Sales;", {}],
