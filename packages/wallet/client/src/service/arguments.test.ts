@@ -134,6 +134,11 @@ test.for(["dryRun", "dry_run", "dryrun", "max_fee", "maxTotal", "fee_valeu", "si
   },
 );
 
+test("a returned object keeps this release's fields, by which the service recognizes it", async () => {
+  await expect(call(withdrawals.cancel, log)).rejects.toMatchObject({ code: "BadResponse" });
+  expect(sent).toMatchObject([{ params: { id: "l", output_txos: [] } }]);
+});
+
 test("sends a parameter that the argument inherits", async () => {
   await expect(withdrawals.sweep(Object.assign(Object.create({ dry_run: true }), sweep))).rejects.toThrow();
   expect(sent).toMatchObject([{ params: { dry_run: true } }]);
