@@ -1,4 +1,4 @@
-import { AccountKey, burnAddress, type PublicAddress } from "@mobilecoin-ts/account";
+import { AccountKey, burnAddress, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
@@ -6,6 +6,7 @@ import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { LedgerLookups } from "../engine/ledger/ledger-lookups.ts";
 import { submitTransaction } from "../engine/payments/submit-transaction.ts";
+import { sumValues } from "../model/amounts.ts";
 import type { ServiceOrder } from "../model/engine.ts";
 import { printableAddress } from "../model/shapes.ts";
 import { openGuarded } from "../operations/startup/open-guarded.ts";
@@ -18,6 +19,7 @@ import {
   inStep,
   ledgerOfStrangers,
   MOB,
+  synced,
   testEngine,
 } from "../testing/test-engine.ts";
 import type { ApiKeySettings } from "./api-key.ts";
@@ -167,6 +169,23 @@ describe("daily limits", () => {
     await expect(account.pay(order(9n * MOB, {}, own))).resolves.toBeDefined();
   });
 
+  test("apply to a stored transaction that credits a customer, whatever its log calls the output", async () => {
+    const service = await openService();
+    const { address, subaddressIndex } = await service.account.assignAddress();
+    await service.account.lookAt(7n);
+    const account = await service.restricted({ dailyLimits: limit(MOB) });
+    const memo = { kind: "none" } as const;
+    for (const stored of [
+      order(5n * MOB, {}, address),
+      order(1n, { memo, changeSubaddress: subaddressIndex }),
+      order(1n, { memo, changeSubaddress: 7n }),
+    ]) {
+      const { log } = await service.account.build(stored);
+      await expect(account.describe(log.id)).rejects.toMatchObject(exceeded);
+      await expect(account.submit(log.id)).rejects.toMatchObject(exceeded);
+    }
+  });
+
   test("apply to a transaction that another key built, however it is reached", async () => {
     const service = await openService();
     const big = order(9n * MOB, { idempotencyKey: "1" });
@@ -184,6 +203,87 @@ describe("daily limits", () => {
     for (const call of calls) await expect(call()).rejects.toMatchObject(exceeded);
     await expect(engine.network.propose(tx!)).rejects.toMatchObject({ code: "Forbidden" });
     expect(network.proposed).toEqual([]);
+  });
+});
+
+describe("an output to the paying account", () => {
+  const NO_MEMO = { memo: { kind: "none" } } as const;
+  const ann = accountKey.subaddress(2n);
+  const bob = accountKey.subaddress(3n);
+
+  async function openExchange() {
+    network.fund(ann, [10n * MOB]);
+    const service = await openService();
+    for (const name of ["Ann", "Bob"]) await service.account.assignAddress(name);
+    await synced(service.engine, network);
+    return service;
+  }
+
+  test.each<[string, ServiceOrder, PublicAddress[]]>([
+    ["a withdrawal to a customer", order(MOB, {}, bob), [bob]],
+    ["a withdrawal to a customer without a memo", order(MOB, NO_MEMO, bob), [bob]],
+    ["a payment from one customer to another", order(MOB, { spendSubaddress: 2n }, bob), [bob]],
+    ["a payment of the main address to itself", order(MOB, {}, accountKey.defaultSubaddress), []],
+    ["a payment of a customer's address to itself", order(MOB, { spendSubaddress: 2n }, ann), []],
+    ["change to another address", order(MOB, { spendSubaddress: 2n, changeSubaddress: 3n }), []],
+    ["change without a memo to the paying address", order(MOB, { ...NO_MEMO, spendSubaddress: 2n }), []],
+    [
+      "change without a memo that looks like a deposit",
+      order(8n * MOB, { ...NO_MEMO, spendSubaddress: 2n, changeSubaddress: 3n }, ann),
+      [bob],
+    ],
+  ])("counts if the feed lists it: %s", async (_name, request, credited) => {
+    const service = await openExchange();
+    const { engine, guard } = service;
+    const before = engine.lastDepositCursor;
+    const apiKey = await service.newKey({ dailyLimits: limit(20n * MOB) });
+    const account = await service.accountOf(apiKey);
+    const { id } = await account.pay(request);
+    await service.paid(id);
+    await synced(engine, network);
+
+    const deposits = await engine.reads.deposits(before);
+    expect(deposits.map(({ subaddressIndex }) => account.addressAt(subaddressIndex))).toEqual(credited);
+    const outside = request.payees.filter(({ to }) => to === customer);
+    const expected = sumValues([...outside, ...deposits]);
+    const key = await guard.identify({ caller: { apiKey }, method: "", scope: "read" });
+    expect(guard.log.usage.spentToday(key.id, 0n, Date.now(), { accountId: "", idempotencyKey: "" })).toBe(
+      expected + FEE,
+    );
+    expect(sumValues((await engine.reads.outflow(account.id, id)).payees)).toBe(expected);
+  });
+
+  test("counts if it is change that the feed would list in a block with other change", async () => {
+    const account = await (await openExchange()).restricted({ dailyLimits: limit(MOB) });
+    const request = order(1n, { ...NO_MEMO, spendSubaddress: 2n, changeSubaddress: 3n });
+    await expect(account.pay(request)).rejects.toMatchObject({ code: "LimitExceeded" });
+  });
+
+  test("needs an allowed address and an approval, even if it is not signed", async () => {
+    const service = await openExchange();
+    const allowedAddresses = [printableAddress(bob)];
+    const account = await service.restricted({ allowedAddresses, approvalAbove: limit(MOB) });
+    for (const isUnsigned of [true, false]) {
+      const building = account.build(order(1n, { isUnsigned }, ann));
+      await expect(building).rejects.toMatchObject({ code: "PayeeNotAllowed" });
+    }
+    const request = order(2n * MOB, { idempotencyKey: "1" }, bob);
+    await expect(account.build(request)).rejects.toMatchObject({ code: "ApprovalNeeded" });
+    await service.approveLast();
+    const { log } = await account.build(request);
+    await service.paid((await account.submit(log.id)).id);
+    const merge = order(15n * MOB, { isUnsigned: true }, accountKey.defaultSubaddress);
+    await expect(account.build(merge)).resolves.toBeDefined();
+  });
+
+  test("counts if the feed lists it only once the key images are known", async () => {
+    const account = await (await openExchange()).restricted({ dailyLimits: limit(MOB) });
+    const request = order(
+      5n * MOB,
+      { ...NO_MEMO, spendSubaddress: 2n, changeSubaddress: CHANGE_SUBADDRESS },
+      ann,
+    );
+    await expect(account.pay(request)).rejects.toMatchObject({ code: "LimitExceeded" });
   });
 });
 

@@ -6,12 +6,12 @@ import { sumByToken } from "../model/amounts.ts";
 import type { Outflow, ServiceOrder } from "../model/engine.ts";
 import { amount, jsonLine, printableAddress, shortText } from "../model/shapes.ts";
 
-/** The funds that leave an account in one payment. */
+/** The funds that one payment moves out of an account, or credits to one of its addresses. */
 export interface Payout {
   readonly accountId: string;
   /** The request's idempotency key, or undefined if the request did not specify one. */
   readonly idempotencyKey: string | undefined;
-  /** The payees, excluding the paying account itself. */
+  /** The payees. An address of the paying account is one only if the deposit feed would list its output. */
   readonly payees: readonly Payee[];
   /** The transaction fee, if it is known. */
   readonly fee: Amount | undefined;

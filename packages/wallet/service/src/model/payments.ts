@@ -50,9 +50,7 @@ export interface SweepOrder extends Pick<ServiceOrder, "idempotencyKey" | "isFir
   readonly check?: () => void;
 }
 
-/**
- * All funds that a transaction moves out of the paying account. Outputs that the account can spend are not included.
- */
+/** All funds that a transaction moves out of the paying account, or credits to one of its addresses as a deposit. */
 export interface Outflow {
   /** The amounts paid and their recipients. `to` is undefined if an amount's destination is unknown. */
   readonly payees: readonly { readonly to: PublicAddress | undefined; readonly amount: Amount }[];

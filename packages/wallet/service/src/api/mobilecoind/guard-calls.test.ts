@@ -151,3 +151,17 @@ test.each([0, 32])(
     await expect(client.sendPayment(order)).rejects.toThrow("retry when it has caught up");
   },
 );
+
+test("a key's limit applies to a deposit on the monitor's own subaddress, but not to a merge", async () => {
+  const { limited, monitorId, sender, network, engine } = await openDaemon();
+  network.fund(shop.subaddress(2n), Array<bigint>(16).fill(MOB));
+  network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(120).fill(1n));
+  await synced(engine, network);
+  const { outputList: inputList } = await limited.getUnspentTxOutList({ monitorId, subaddressIndex: 2n });
+  const outlayList = outlays(2n * MOB, shop.subaddress(4n));
+  const generation = { senderMonitorId: monitorId, changeSubaddress: 4n, inputList, outlayList };
+  await expect(limited.generateTx(generation)).rejects.toThrow("LimitExceeded");
+  const payment = { ...sender, outlayList, overrideChangeSubaddress: true, changeSubaddress: 4n };
+  await expect(limited.sendPayment(payment)).rejects.toThrow("LimitExceeded");
+  await expect(limited.generateOptimizationTx({ monitorId, subaddress: 2n })).resolves.toBeDefined();
+});

@@ -1,12 +1,11 @@
-import { AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Subaddresses } from "@mobilecoin-ts/sdk";
-import { type BlockCount, type BlockIndex, validateSenderMemo } from "@mobilecoin-ts/transaction";
+import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { TxoFilter, UncertaintyReason } from "../../model/engine.ts";
 import { isPlaced, type OwnTxo, type PlacedTxo } from "../../model/records/own-txo.ts";
 import { collect, type Read } from "../../storage/database/program.ts";
-import { type AddressOwner, addressOf } from "./assigned-addresses.ts";
-import { BlockClassifier, type Verdict } from "./block-classifier.ts";
+import type { AddressOwner } from "./assigned-addresses.ts";
+import { BlockClassifier, createKeyFacts, type Verdict } from "./block-classifier.ts";
 import type { OutputIndex } from "./output-index.ts";
 import { UnknownFunds } from "./unknown-funds.ts";
 
@@ -148,8 +147,7 @@ export class AccountDeposits {
       unverified: (subaddressIndex) => before(subaddressIndex ?? "unverified"),
       orphaned: before("orphaned"),
       hasUnscannedPast: this.#owner.hasUnscannedPast || blockIndex > (this.#scannedBlockCount ?? blockIndex),
-      addressHash: (subaddressIndex) => shortAddressHash(addressOf(this.#owner, subaddressIndex)),
-      isSelfAuthenticated: (output) => this.#isSelfAuthenticated(output),
+      ...createKeyFacts(this.#owner),
     });
   }
 
@@ -167,14 +165,6 @@ export class AccountDeposits {
     }
     const cleared = this.#cleared.get(txo);
     if (cleared !== undefined) countFunds(this.#clearedFunds, cleared, change);
-  }
-
-  #isSelfAuthenticated({ memoPayload, subaddressIndex, txOut }: PlacedTxo): boolean | undefined {
-    const { keys } = this.#owner;
-    if (!(keys instanceof AccountKey)) return undefined;
-    const address = addressOf(this.#owner, subaddressIndex);
-    const viewPrivateKey = keys.subaddressViewPrivateKey(subaddressIndex);
-    return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey);
   }
 }
 

@@ -4,18 +4,21 @@
  */
 
 import {
+  AccountKey,
   CHANGE_SUBADDRESS,
   DEFAULT_SUBADDRESS,
   FIRST_RESERVED_SUBADDRESS,
   GIFT_CODE_SUBADDRESS,
+  shortAddressHash,
 } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { isInvoiceIndex } from "@mobilecoin-ts/sdk/internal";
-import { MAX_INPUTS, type Memo } from "@mobilecoin-ts/transaction";
+import { MAX_INPUTS, type Memo, validateSenderMemo } from "@mobilecoin-ts/transaction";
 import { sumValues } from "../../model/amounts.ts";
 import type { UncertaintyReason } from "../../model/engine.ts";
 import { readMemo, readOutlay } from "../../model/memos.ts";
 import type { PlacedTxo } from "../../model/records/own-txo.ts";
+import { type AddressOwner, addressOf } from "./assigned-addresses.ts";
 
 /**
  * The subaddress index for legacy change. Older wallets send the change from every payment either to this subaddress or
@@ -25,15 +28,21 @@ const LEGACY_CHANGE_SUBADDRESS = 1n;
 
 export type Verdict = "deposit" | "internal" | UncertaintyReason;
 
+/** The parts of an output that decide its verdict. A transaction's outputs have them before they are in a block. */
+export type ClassifiedOutput = Pick<
+  PlacedTxo,
+  "txOut" | "amount" | "subaddressIndex" | "memo" | "memoPayload"
+>;
+
 /**
  * The information that an account's keys reveal about the account's activity in one block, for a single token. All
  * amounts are in that token.
  */
 export interface BlockFacts {
   /** The account's outputs that are known to have been spent in the block. */
-  readonly inputs: readonly PlacedTxo[];
+  readonly inputs: readonly Pick<PlacedTxo, "amount" | "subaddressIndex">[];
   /** The outputs that the account received in the block. Empty if there are no inputs to account for. */
-  readonly outputs: readonly PlacedTxo[];
+  readonly outputs: readonly ClassifiedOutput[];
   /**
    * Returns the total value of earlier outputs whose key images are still unknown. If `subaddressIndex` is set, only
    * the outputs of that subaddress count.
@@ -49,7 +58,21 @@ export interface BlockFacts {
    * Returns whether an output's sender memo was written by the same address that received the output. Returns undefined
    * if the account has only view keys.
    */
-  readonly isSelfAuthenticated: (output: PlacedTxo) => boolean | undefined;
+  readonly isSelfAuthenticated: (output: ClassifiedOutput) => boolean | undefined;
+}
+
+/** Returns the facts that depend only on an account's keys. */
+export function createKeyFacts(owner: AddressOwner): Pick<BlockFacts, "addressHash" | "isSelfAuthenticated"> {
+  const { keys } = owner;
+  return {
+    addressHash: (subaddressIndex) => shortAddressHash(addressOf(owner, subaddressIndex)),
+    isSelfAuthenticated({ memoPayload, subaddressIndex, txOut }) {
+      if (!(keys instanceof AccountKey)) return undefined;
+      const address = addressOf(owner, subaddressIndex);
+      const viewPrivateKey = keys.subaddressViewPrivateKey(subaddressIndex);
+      return validateSenderMemo(memoPayload, address, viewPrivateKey, txOut.publicKey);
+    },
+  };
 }
 
 interface ReadOutput {
@@ -93,7 +116,7 @@ export class BlockClassifier {
     this.#unknown = facts.unverified() + facts.orphaned;
   }
 
-  classify(output: PlacedTxo): Verdict {
+  classify(output: ClassifiedOutput): Verdict {
     const read = readOutput(output);
     const { subaddressIndex, value, memo } = read;
     if (value === 0n) return "internal";
@@ -267,7 +290,7 @@ export function mayBeDeposit({ subaddressIndex, memo }: PlacedTxo): boolean {
  * Extracts the fields that classification needs. Parses the raw memo, because the wallet hides change memos that are
  * not on the change subaddress.
  */
-function readOutput({ subaddressIndex, amount: { value }, memo, memoPayload }: PlacedTxo): ReadOutput {
+function readOutput({ subaddressIndex, amount: { value }, memo, memoPayload }: ClassifiedOutput): ReadOutput {
   return { subaddressIndex, value, memo: memo ?? readMemo(memoPayload) };
 }
 

@@ -541,7 +541,7 @@ export abstract class AccountPayments implements Spender {
     return { authorize: check };
   }
 
-  /** Returns the funds that a transaction moves out of the account, and its outputs that the account can spend. */
+  /** Returns the funds that a transaction pays, and its outputs that the account can spend. */
   *#readMovement(
     prefix: TxPrefix,
     inputs: readonly OwnTxo[],
@@ -552,8 +552,8 @@ export abstract class AccountPayments implements Spender {
     const own = yield* findOwnOutputs(this, used, prefix.outputs);
     const outflow = yield* readOutflow(this, used, {
       payees,
-      inputs: inputs.map(({ amount }) => amount),
-      change: excludePayees(own, payees).map(({ amount }) => amount),
+      inputs,
+      change: excludePayees(own, payees),
       fee: { value: prefix.fee, tokenId: prefix.feeTokenId },
     });
     return { outflow, own };

@@ -19,7 +19,7 @@ import type {
 } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
 import { depositOf, depositRecordOf } from "../../model/records/deposit-record.ts";
-import type { LogRecord } from "../../model/records/log-record.ts";
+import type { LogOutput, LogRecord } from "../../model/records/log-record.ts";
 import type { Listing, Read } from "../../storage/database/program.ts";
 import { BATCH_SIZE, Window } from "../../storage/database/table.ts";
 import type { StoredDeposit, Tables } from "../../storage/tables.ts";
@@ -223,17 +223,18 @@ export class Queries {
 
   *outflow(accountId: string, logId: string): Read<Outflow> {
     const { inputs, outputs, change, fee, feeTokenId } = yield* this.ownLog(accountId, logId);
-    const used: (bigint | undefined)[] = [];
-    for (const { txoId: id } of inputs) used.push((yield* this.txo({ id })).subaddressIndex);
-    const payees = outputs.map(({ txOut, recipient, value, tokenId }) => ({
+    const spent: Txo[] = [];
+    for (const { txoId: id } of inputs) spent.push(yield* this.txo({ id }));
+    const used = spent.map(({ subaddressIndex }) => subaddressIndex);
+    const toOutput = ({ txOut, recipient, value, tokenId }: LogOutput) => ({
       txOut,
       recipient,
       amount: { value, tokenId },
-    }));
+    });
     return yield* readOutflow(this.account(accountId), used, {
-      inputs,
-      payees,
-      change,
+      inputs: spent,
+      payees: outputs.map(toOutput),
+      change: change.map(toOutput),
       fee: { value: fee, tokenId: feeTokenId },
     });
   }
