@@ -57,8 +57,9 @@ describe("merging for an error's goal", () => {
   ])("prepares a swap whose price $name", async ({ outputs, price, mixins }) => {
     const ledger = ledgerOfStrangers(mixins);
     const maker = await openFunded(ledger, [5n * MOB]);
-    const taker = await openFunded(ledger, Array<bigint>(outputs).fill(EUSD), 1n);
     const offer = await maker.swaps.offer(MOB, { value: price, tokenId: 1n });
+    // The taker's outputs come later, so that the offer's ring cannot start with one of them (`ring-ties.ts`).
+    const taker = await openFunded(ledger, Array<bigint>(outputs).fill(EUSD), 1n);
     await mergeAndRetry(taker, () => taker.swaps.accept(offer));
   });
 
