@@ -58,6 +58,8 @@ export interface WalletSession {
   readonly access: LedgerAccess | FogAccess;
   /** The network whose token list names amounts. */
   readonly network: TokenSource;
+  /** The directory of the account's store on this network, or undefined if the store is in memory. */
+  readonly storeDirectory: string | undefined;
   /** Aborts on Ctrl-C. */
   readonly signal: AbortSignal;
   /** Prints how to resume, then lets the wallet submit transactions, including the pending ones of earlier commands. */
@@ -208,6 +210,7 @@ export async function withWallet<T>(
           account,
           access: network,
           network: scope.network,
+          storeDirectory,
           signal,
           approve: () => approve(signal),
           describe,

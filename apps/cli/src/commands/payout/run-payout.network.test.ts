@@ -295,6 +295,19 @@ test("--yes does not repeat another run's open payment", async () => {
   expect(ledger.proposed).toHaveLength(1);
 });
 
+test("--yes pays a list once if two runs start together", async () => {
+  const list = `address,amount\n${ann},1\n${ben},2`;
+  const first = payout(list, "--yes");
+  runName = "marhc";
+  const results = await Promise.allSettled([first, payout(list, "--yes")]);
+  const outcomes = results.map((result) =>
+    String(result.status === "fulfilled" ? result.value : result.reason),
+  );
+  expect(outcomes.filter((text) => text.includes("Paid 2 of 2 rows"))).toHaveLength(1);
+  expect(outcomes.filter((text) => text.includes("would repeat"))).toHaveLength(1);
+  expect(ledger.proposed).toHaveLength(2);
+});
+
 test("--yes pays the same list again after two days", async () => {
   const list = `address,amount\n${ann},1`;
   ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000) - 49 * 3600);

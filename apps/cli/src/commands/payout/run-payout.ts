@@ -9,6 +9,7 @@ import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
 import { requirePayable } from "./check-rows.ts";
 import { payRows, RESUME } from "./pay-rows.ts";
+import { lockPayouts } from "./payout-lock.ts";
 import { type PayoutPlan, type PlannedRow, planPayout } from "./plan-payout.ts";
 import { type ListOptions, readList } from "./read-list.ts";
 import { describeResult, formatResults, isResultFile, type RowResult } from "./result-file.ts";
@@ -48,6 +49,7 @@ export async function runPayout(
 
   // A dry run opens the same session, so that it has the same checks. It submits nothing, because it never calls `approve`.
   await withWallet(scope, { ...options, account, sending }, async (session) => {
+    using _lock = dryRun ? undefined : await lockPayouts(session, terminal);
     const plan = await planPayout(session, run, list.rows);
     await requirePayable(session, plan.rows);
     const totals = await sumTotals(session, plan);
