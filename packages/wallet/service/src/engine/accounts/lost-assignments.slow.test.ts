@@ -123,11 +123,13 @@ test("an account that is imported into a restored store may have been lost, so i
   await expect(service.assignNext(migrated.id)).rejects.toThrow(REMEDY);
 });
 
-test("an account with named indices needs no step, and cannot be made sequential without a restore", async () => {
+test("an account with named indices needs no step, and cannot be made sequential", async () => {
   const lost = await open();
   await lost.account.assignAddress("Zoe", 1042n);
   await expect(lost.account.setNextSubaddressIndex(2000n)).rejects.toThrow("caller-named");
   const { account } = await restore(await lost.backUp());
+  await expect(account.setNextSubaddressIndex(2000n)).rejects.toThrow("caller-named");
+  await expect(account.assignAddress("Bob")).rejects.toThrow("caller-named");
   await account.assignAddress("Ann", 9_000_000n);
   expect(account.namedAddresses).toEqual({ count: 2, indexLimit: 9_000_001n });
 });

@@ -189,7 +189,9 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   get isNextIndexInDoubt(): boolean {
-    return (this.#record.restoresWhenIndexKnown ?? 0n) !== this.#context.horizon.restoreCount;
+    const { restoresWhenIndexKnown = 0n, subaddressIndexLimit, mayBeSequential } = this.#record;
+    if (subaddressIndexLimit !== undefined && !mayBeSequential) return false;
+    return restoresWhenIndexKnown !== this.#context.horizon.restoreCount;
   }
 
   get namedAddresses(): ServiceAccount["namedAddresses"] {
@@ -294,7 +296,6 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   async setNextSubaddressIndex(next: bigint): Promise<void> {
     await this.#queue.run(async () => {
       const { assigned, isNextIndexInDoubt } = this;
-      // If the backup had no assignments, repeating the lost ones has made a sequential account use named indices.
       if (this.namedAddresses !== undefined && !isNextIndexInDoubt) throw indexRequired();
       const end = assigned.named.size > 0 ? assigned.namedEnd : assigned.next;
       // A repeated call must succeed even if clients have assigned more addresses since.
@@ -302,7 +303,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
       await this.#assignBefore(next);
       // The record is stored last, so that the doubt outlasts a crash.
       const restoresWhenIndexKnown = this.#context.horizon.restoreCount;
-      await this.#change({ subaddressIndexLimit: undefined, restoresWhenIndexKnown });
+      await this.#change({
+        subaddressIndexLimit: undefined,
+        mayBeSequential: undefined,
+        restoresWhenIndexKnown,
+      });
     });
     await this.#context.writer.flush();
   }
@@ -452,8 +457,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
     this.#tracked.addNamed(index);
     // The record is stored first, because it determines how the rows are read after a restart.
-    if (this.assigned.named.size === 0)
-      await this.#change({ subaddressIndexLimit: this.#record.subaddressIndexLimit ?? FIRST_NAMED_INDEX });
+    if (this.#record.subaddressIndexLimit === undefined)
+      await this.#change({
+        subaddressIndexLimit: FIRST_NAMED_INDEX,
+        mayBeSequential: this.isNextIndexInDoubt || undefined,
+      });
     return this.assigned.assignAt(index, comment);
   }
 

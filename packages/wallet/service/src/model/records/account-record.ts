@@ -38,6 +38,8 @@ export interface AccountRecord {
   readonly subaddressIndexLimit?: bigint | undefined;
   /** The store's count of restores when the account's next index was last known to be right. Defaults to 0. */
   readonly restoresWhenIndexKnown?: bigint | undefined;
+  /** Set if the first named index followed a restore, so that it may have repeated a lost sequential assignment. */
+  readonly mayBeSequential?: boolean | undefined;
   /** Whether a rescan is in progress. */
   readonly isResyncing: boolean;
   /** Whether the account has caught up with the ledger since it was added or last rescanned. */
@@ -75,6 +77,7 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   subaddressIndexLimit: f.uint64(17, { optional: true }),
   startingBlock: f.uint64(18, { optional: true }),
   restoresWhenIndexKnown: f.uint64(19, { optional: true }),
+  mayBeSequential: f.bool(20, { optional: true }),
 });
 
 /** Decodes the keys in an account record. @throws WireError */
