@@ -4,7 +4,7 @@ import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, assert, expect, test, vi } from "vitest";
 import { startMobilecoindJson } from "../../api/mobilecoind/json/gateway.ts";
 import { createKeyedClient } from "../../api/mobilecoind/keyed-client.ts";
 import { printableAddress } from "../../model/shapes.ts";
@@ -20,6 +20,7 @@ import {
   synced,
   testEngine,
 } from "../../testing/test-engine.ts";
+import { ManagedAccount } from "../accounts/managed-account.ts";
 
 const MINUTE = 60_000;
 const LOOPBACK = { host: "127.0.0.1", port: 0 };
@@ -105,6 +106,7 @@ async function startService(
     );
   const v2 = `${served.url}/wallet/v2`;
   return {
+    account: engine.account(account.id),
     database,
     time,
     payByGrpc,
@@ -155,7 +157,7 @@ test.each(APIS)("%s rejects the repeat of an abandoned request, and names its lo
   await using service = await startService(network);
   await abandon(network, service.apis[name]);
   const [logId] = await service.listLogs();
-  const rejection = new RegExp(`RepeatedPayment.*check transaction log ${logId}`);
+  const rejection = new RegExp(`RepeatedPayment.*a payment of 20\\S+Z .*check transaction log ${logId}`);
   expect(await service.apis[name]()).toMatch(rejection);
   network.release();
   await eventually(async () => expect(network.ledger.proposed).not.toEqual([]));
@@ -246,6 +248,26 @@ test("a retry waits for the log of a request that is waiting for change", async 
   const { facts } = (await retry).error.data;
   const ids = [(await earlier).result.transaction_log.id, facts.transaction_log_id];
   expect((await service.listLogs()).sort()).toEqual(ids.sort());
+});
+
+test("a retry pays if the abandoned request ends with a log that it has not sent", async () => {
+  const network = createNetwork();
+  await using service = await startService(network);
+  const end = Promise.withResolvers<never>();
+  assert(service.account instanceof ManagedAccount);
+  const { wallet } = service.account.opened;
+  vi.spyOn(wallet, "pay").mockImplementationOnce(async (...args) => {
+    await wallet.discard(await wallet.prepare(...args));
+    return end.promise;
+  });
+  const giveUp = start(service.apis.v2);
+  await eventually(async () => expect(await service.listLogs()).toHaveLength(1));
+  await giveUp();
+  const retry = service.pay();
+  await systemClock.sleep(500);
+  end.reject(new Error("the deadline has passed"));
+  network.release();
+  expect(await retry).toHaveProperty("result");
 });
 
 test("a retry that overtakes the disconnect is rejected", async () => {

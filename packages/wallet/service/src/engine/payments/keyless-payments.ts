@@ -22,7 +22,7 @@ import type { Call, SpendingCalls } from "./spending-calls.ts";
 const REJECTION_MS = 10 * 60_000;
 /** The longest time by which a retry is expected to overtake the closing of its first connection. */
 const DISCONNECT_LAG_MS = 1000;
-/** The longest time that a retry waits for the earlier payment's log, so that its rejection can name it. */
+/** The longest time that a retry waits for the earlier payment to be sent or to end, so that a rejection can name its log. */
 const LOG_WAIT_MS = 30_000;
 const POLL_MS = 20;
 const MAX_TIMED_PAYMENTS = 10_000;
@@ -67,7 +67,7 @@ interface Earlier {
   readonly idempotencyKey: string;
   readonly log: TransactionLog | undefined;
   readonly uncertainty: Uncertainty;
-  /** Whether the payment is running, and has no log yet. */
+  /** Whether the payment is running, and has no log or has sent nothing yet. */
   readonly isStarting: boolean;
 }
 
@@ -123,7 +123,7 @@ export class KeylessPayments {
       await this.#awaitDisconnects(group, others, request, signal);
       const earlier = await this.#awaitEarlier(group, request, signal);
       if (earlier !== undefined) {
-        if (!earlier.isStarting) named = earlier.idempotencyKey;
+        if (earlier.log !== undefined || !earlier.isStarting) named = earlier.idempotencyKey;
         throw repeatedPayment(earlier);
       }
 
@@ -161,7 +161,7 @@ export class KeylessPayments {
     }
   }
 
-  /** Returns the payment that a request would repeat, if possible after it has a log. */
+  /** Returns the payment that a request would repeat, if possible after it has been sent. */
   async #awaitEarlier(
     group: Group,
     request: OpenRequest,
@@ -194,7 +194,9 @@ export class KeylessPayments {
         : ((await this.#calls.findUncertainty({ idempotencyKey })) ?? (isRunning ? "elsewhere" : undefined));
       if (uncertainty !== undefined) {
         const log = await this.#logs.find(idempotencyKey);
-        return { idempotencyKey, log, uncertainty, isStarting: isRunning && log === undefined };
+        // A call that its deadline has aborted can have a log, and still end without sending it.
+        const isStarting = isRunning && (log === undefined || uncertainty === "elsewhere");
+        return { idempotencyKey, log, uncertainty, isStarting };
       }
       entries.delete(idempotencyKey);
     }
@@ -279,9 +281,10 @@ function identifyRequest(accountId: string, { payees, memo }: ServiceOrder): str
 }
 
 function repeatedPayment({ idempotencyKey, log, uncertainty }: Earlier): Error {
+  const time = log === undefined ? "" : ` of ${new Date(log.createdAt).toISOString()}`;
   const error = new WalletServiceError(
     "RepeatedPayment",
-    "this request has no idempotency key, and repeats a payment whose result did not reach its client",
+    `this request has no idempotency key, and repeats a payment${time} whose result did not reach its client`,
   );
   const advice =
     log === undefined
