@@ -7,7 +7,7 @@ import type { WalletSession } from "../../wallet/wallet-session.ts";
 const POLL_MS = 200;
 
 /**
- * Waits until no other payout of the account runs on this machine, and keeps others waiting until the result is disposed
+ * Waits until no other payout of the account uses this store, and keeps others waiting until the result is disposed
  * of. The check for repeats cannot see the rows that another run has yet to start.
  */
 export async function lockPayouts(
