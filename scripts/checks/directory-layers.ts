@@ -40,7 +40,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["main.tsx", "worker.ts", "service-worker.ts"],
   ],
   "packages/wallet/client/src": [
-    ["flow/", "service/", "files.ts", "test-funds.ts"],
+    ["service/", "files.ts", "test-funds.ts"],
     ["chat/"],
     ["react/", "shared.ts"],
     ["basics.ts", "react-native.ts", "worker.ts"],
@@ -74,7 +74,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["payments/"],
     ["gifts/", "swaps/", "offline/", "failures/"],
     ["history/"],
-    ["chat/"],
+    ["chat/", "flow/"],
     ["migrations/"],
     ["wallet/"],
     ["files/", "key-store/", "ledger-device/"],

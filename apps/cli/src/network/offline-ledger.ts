@@ -2,9 +2,9 @@ import { LedgerError } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type NetworkState, SdkError } from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
+import { USUAL_FEES } from "@mobilecoin-ts/sdk/internal/values";
 import type { Closeable } from "@mobilecoin-ts/service";
 import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
-import { USUAL_FEES } from "@mobilecoin-ts/wallet-service/internal";
 
 /** A local ledger without a network connection. Transactions can be built from it, but not submitted. */
 export class OfflineLedger extends StoreAccess implements Closeable {

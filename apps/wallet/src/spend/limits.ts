@@ -3,9 +3,8 @@
  * move after its own fee and the fees of any merges. It comes from the SDK's merge plan, so it can be paid.
  */
 import type { Balance } from "@mobilecoin-ts/sdk";
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
+import { estimateFee, INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount, PageWallet } from "@mobilecoin-ts/sdk/worker";
-import { estimateFee } from "./fees.ts";
 import type { Cost } from "./spend-review.ts";
 
 interface Rules {

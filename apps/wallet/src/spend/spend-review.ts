@@ -3,12 +3,12 @@
  * needs no cleanup. The fee that the review shows is the most that the spend can pay.
  */
 import type { Quote } from "@mobilecoin-ts/sdk";
+import { isUnusualFee } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount, PageWallet, PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { type FailureReason, failureReasonOf } from "../errors/transfers/failure.ts";
 import type { Disclosure } from "../session/index.ts";
 import type { SpendIntents, SpendTerms } from "../session/payments/spend-intents.ts";
-import { isUnusualFee } from "./fees.ts";
 
 /** The fee for each transaction, its token, and the number of merges that must come first. */
 export interface Cost extends Pick<Quote, "fee" | "tokenId" | "merges"> {

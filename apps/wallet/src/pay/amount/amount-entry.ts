@@ -1,9 +1,9 @@
 import type { Balance } from "@mobilecoin-ts/sdk";
+import { estimateFee } from "@mobilecoin-ts/sdk/internal/values";
 import type { Token } from "@mobilecoin-ts/sdk/worker";
 import type { Language } from "@mobilecoin-ts/ui";
 import { amount as amountText, list } from "@mobilecoin-ts/ui/format";
 import type { Rate } from "../../network/rates/rate.ts";
-import { estimateFee } from "../../spend/fees.ts";
 import { findShortfall, type Limits } from "../../spend/limits.ts";
 import { fiatToToken } from "./fiat-entry.ts";
 import { messages } from "./messages.ts";

@@ -2,6 +2,7 @@
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { REPEAT_MS } from "../payments/model/keyless.ts";
 import type { Payment } from "../payments/payment.ts";
+import { isUnsynced } from "../payments/status.ts";
 import type { HistoryEntry } from "./entry.ts";
 
 type EarlierPayment = Pick<Payment, "id" | "outcome" | "status" | "amount" | "tokenId" | "createdAt">;
@@ -62,12 +63,4 @@ export function listRepeatedEntries<Entry extends EarlierEntry>(
 /** Returns whether a history entry is recent enough to affect `listPossibleRepeats`. */
 export function isRecentEntry({ time }: Pick<HistoryEntry, "time">, now: number): boolean {
   return time !== undefined && now - Number(time) * 1000 < REPEAT_MS;
-}
-
-/** Returns whether a payment was confirmed after the last synced block. */
-export function isUnsynced(
-  { status }: Pick<Payment, "status">,
-  syncedBlock: BlockIndex | undefined,
-): boolean {
-  return status.state === "paid" && syncedBlock !== undefined && status.blockIndex > syncedBlock;
 }

@@ -8,12 +8,11 @@ import type { Journal } from "../payments/journal/journal.ts";
 import type { PaymentSummary } from "../payments/journal/state.ts";
 import { REPEAT_MS } from "../payments/model/keyless.ts";
 import type { Payment } from "../payments/payment.ts";
-import { describeProgress } from "../payments/status.ts";
+import { describeProgress, isUnsynced } from "../payments/status.ts";
 import type { HistoryEntry, HistoryOptions } from "./entry.ts";
 import {
   type EarlierEntry,
   isRecentEntry,
-  isUnsynced,
   listPossibleRepeats,
   listRepeatedEntries,
 } from "./possible-repeats.ts";

@@ -79,3 +79,11 @@ function statusOf({ state }: PaymentSummary): PaymentStatus {
       return { state: state.kind };
   }
 }
+
+/** Returns whether a payment was confirmed after the last synced block. */
+export function isUnsynced(
+  { status }: { readonly status: PaymentStatus },
+  syncedBlock: BlockIndex | undefined,
+): boolean {
+  return status.state === "paid" && syncedBlock !== undefined && status.blockIndex > syncedBlock;
+}

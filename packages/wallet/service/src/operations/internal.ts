@@ -1,5 +1,4 @@
 export { createKeyedClient } from "../api/mobilecoind/keyed-client.ts";
 export { requireApiKey } from "../guard/startup-key.ts";
-export { USUAL_FEES } from "../model/usual-fees.ts";
 export { startLedgerService } from "./startup/start-ledger-service.ts";
 export { StoreCheck } from "./startup/store-check.ts";

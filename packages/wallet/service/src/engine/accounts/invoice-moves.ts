@@ -7,12 +7,11 @@
 import { type Clock, pause } from "@mobilecoin-ts/runtime";
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { type Conditions, isInvoiceIndex, isMoveId, planMove } from "@mobilecoin-ts/sdk/internal";
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
+import { INTERNALS, USUAL_FEES } from "@mobilecoin-ts/sdk/internal/values";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { WalletEngine } from "../../model/engine.ts";
 import type { LogRecord } from "../../model/records/log-record.ts";
 import type { OwnTxo } from "../../model/records/own-txo.ts";
-import { USUAL_FEES } from "../../model/usual-fees.ts";
 import { isInvisibleToFog } from "./admission.ts";
 import { sumDailyFees } from "./auto-merging.ts";
 import type { ManagedAccount } from "./managed-account.ts";

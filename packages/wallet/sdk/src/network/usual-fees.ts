@@ -1,5 +1,7 @@
-/** The usual fees on the public networks, in smallest units, by token id. */
-const USUAL_FEES: ReadonlyMap<bigint, bigint> = new Map([
+// Pages load this module, so it must not import cryptography.
+
+/** The minimum fees on the public networks, in smallest units, by token id. full-service assumes them while it is offline. */
+export const USUAL_FEES: ReadonlyMap<bigint, bigint> = new Map([
   [0n, 400_000_000n],
   [1n, 2_560n],
 ]);
@@ -7,7 +9,7 @@ const USUAL_FEES: ReadonlyMap<bigint, bigint> = new Map([
 /** A fee above this multiple of the usual fee indicates a mistake or fraud. */
 const MAX_FEE_MULTIPLE = 10n;
 
-/** Returns whether a fee is unreasonably high. Returns false for tokens that this app does not know. */
+/** Returns whether a fee is unreasonably high. Returns false for a token without a usual fee. */
 export function isUnusualFee(fee: bigint, tokenId: bigint): boolean {
   const usual = USUAL_FEES.get(tokenId);
   return usual !== undefined && fee > usual * MAX_FEE_MULTIPLE;
