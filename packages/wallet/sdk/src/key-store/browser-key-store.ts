@@ -53,10 +53,11 @@ export interface BrowserKeyStore {
    *
    * @param phrase The recovery phrase.
    * @param password A password of at least 8 characters. It cannot be reset.
+   * @throws `AccountError` with the code `InvalidMnemonic` if the phrase is invalid. Its message names the mistake.
    * @throws `RecoveryPhraseExists` if the stored phrase or its password differs.
    * @throws `StoreDamaged` if the stored record is corrupt.
    * @throws `StoreTooNew` if a newer version of the SDK wrote the record.
-   * @throws `RangeError` if the phrase is empty or the password has fewer than 8 characters.
+   * @throws `RangeError` if the text is longer than 512 bytes, or the password has fewer than 8 characters.
    * @example
    * ```ts
    * import { browserKeyStore } from "@mobilecoin-ts/client/worker";
@@ -145,6 +146,9 @@ export function createKeyStore(store: Store): BrowserKeyStore {
       return stored && decrypt(stored, password);
     },
     async save(phrase, password) {
+      requireString("recovery phrase", phrase);
+      const { requirePhrase } = await import("./require-phrase.ts");
+      requirePhrase(phrase);
       const sealed = await encrypt(phrase, password);
       const stored = await store.update(RECORD, (existing) => existing ?? sealed);
       try {
@@ -174,14 +178,13 @@ export function createKeyStore(store: Store): BrowserKeyStore {
 }
 
 async function encrypt(phrase: string, password: string): Promise<Uint8Array> {
-  requireString("recovery phrase", phrase);
   requireString("password", password);
   if ([...password].length < MIN_PASSWORD_LENGTH) {
     throw new RangeError(`the password is too short: use at least ${MIN_PASSWORD_LENGTH} characters`);
   }
   const bytes = new TextEncoder().encode(phrase);
-  if (bytes.length === 0 || bytes.length > PADDED_LENGTH || bytes.includes(0)) {
-    throw new RangeError(`invalid recovery phrase: expected 1 to ${PADDED_LENGTH} bytes of text`);
+  if (bytes.length > PADDED_LENGTH || bytes.includes(0)) {
+    throw new RangeError(`invalid recovery phrase: expected at most ${PADDED_LENGTH} bytes of text`);
   }
   const padded = new Uint8Array(PADDED_LENGTH);
   padded.set(bytes);

@@ -3,6 +3,8 @@ import { secureKeyStore } from "./key-store.ts";
 import { MemoryKeychain } from "./testing/native-libraries.ts";
 
 const ENTRY = "mobilecoin-ts.phrase.wallet";
+const FIRST = `${"abandon ".repeat(23)}art`;
+const SECOND = `${"zoo ".repeat(11)}wrong`;
 let library: MemoryKeychain;
 
 beforeEach(() => {
@@ -12,9 +14,9 @@ beforeEach(() => {
 test("stores one phrase per name, on this device only", async () => {
   const keys = secureKeyStore({ library, requireAuthentication: true });
   expect(await keys.load()).toBeUndefined();
-  await keys.save("first");
-  await secureKeyStore({ library, name: "savings" }).save("second");
-  expect(await keys.load()).toBe("first");
+  await keys.save(FIRST);
+  await secureKeyStore({ library, name: "savings" }).save(SECOND);
+  expect(await keys.load()).toBe(FIRST);
   expect(library.entries.get(ENTRY)?.options).toEqual({
     keychainService: "mobilecoin-ts.phrase",
     requireAuthentication: true,
@@ -22,17 +24,17 @@ test("stores one phrase per name, on this device only", async () => {
   });
   await keys.delete();
   expect(await keys.load()).toBeUndefined();
-  expect(await secureKeyStore({ library, name: "savings" }).load()).toBe("second");
+  expect(await secureKeyStore({ library, name: "savings" }).load()).toBe(SECOND);
 });
 
 test("never overwrites a phrase, even in concurrent calls", async () => {
-  const saving = ["first", "second", "first"].map((phrase) => secureKeyStore({ library }).save(phrase));
+  const saving = [FIRST, SECOND, FIRST].map((phrase) => secureKeyStore({ library }).save(phrase));
   expect(await Promise.allSettled(saving)).toMatchObject([
     { status: "fulfilled" },
     { reason: { code: "RecoveryPhraseExists" } },
     { status: "fulfilled" },
   ]);
-  expect(await secureKeyStore({ library }).load()).toBe("first");
+  expect(await secureKeyStore({ library }).load()).toBe(FIRST);
 });
 
 test("does not report a locked keychain as empty", async () => {
@@ -45,20 +47,31 @@ test("does not report a locked keychain as empty", async () => {
 
 test("does not report an invalidated phrase as absent", async () => {
   const keys = secureKeyStore({ library });
-  await keys.save("first");
+  await keys.save(FIRST);
   library.entries.delete(ENTRY);
   await expect(keys.load()).rejects.toMatchObject({ code: "StoreDamaged" });
-  await expect(keys.save("second")).rejects.toMatchObject({ code: "StoreDamaged" });
+  await expect(keys.save(SECOND)).rejects.toMatchObject({ code: "StoreDamaged" });
   await keys.delete();
-  await keys.save("first");
-  expect(await keys.load()).toBe("first");
+  await keys.save(FIRST);
+  expect(await keys.load()).toBe(FIRST);
 });
 
 test("reports a write that the keychain has dropped", async () => {
   library.setItemAsync = async () => {};
-  await expect(secureKeyStore({ library }).save("first")).rejects.toThrow("cannot be read back");
+  await expect(secureKeyStore({ library }).save(FIRST)).rejects.toThrow("cannot be read back");
 });
 
 test("has no insecure fallback if the library is not installed", async () => {
-  await expect(secureKeyStore().save("first")).rejects.toThrow("expo-secure-store is not available");
+  await expect(secureKeyStore().save(FIRST)).rejects.toThrow("expo-secure-store is not available");
+});
+
+test("stores nothing if the phrase is invalid", async () => {
+  const keys = secureKeyStore({ library });
+  await expect(keys.save(FIRST.replace("art", "artt"))).rejects.toMatchObject({
+    code: "InvalidMnemonic",
+    message: expect.stringContaining("word 24"),
+  });
+  // @ts-expect-error `generateMnemonic` returns a promise, which a caller can forget to await.
+  await expect(keys.save(Promise.resolve(FIRST))).rejects.toThrow(TypeError);
+  expect(library.entries.size).toBe(0);
 });

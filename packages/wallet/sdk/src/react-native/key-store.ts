@@ -1,3 +1,4 @@
+import { AccountError } from "@mobilecoin-ts/account/internal/error";
 import { reasonOf, TaskQueue } from "@mobilecoin-ts/runtime";
 import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
@@ -38,6 +39,7 @@ export interface KeyStore {
    * Saving the same phrase again has no effect.
    *
    * @param phrase The recovery phrase.
+   * @throws `AccountError` with the code `InvalidMnemonic` if the phrase is invalid. Its message names the mistake.
    * @throws `RecoveryPhraseExists` if a different phrase is stored.
    * @throws Any error from `load`.
    * @example
@@ -108,7 +110,7 @@ export function secureKeyStore(options: KeyStoreOptions = {}, ...extra: unknown[
           entryOf(library, "mobilecoin-ts.marker", name, false),
         );
       } catch (cause) {
-        if (cause instanceof SdkError) throw cause;
+        if (cause instanceof SdkError || cause instanceof AccountError) throw cause;
         const message = `cannot access the key store (${reasonOf(cause)}): unlock the device, then retry`;
         throw new SdkError("StoreUnavailable", message, { cause, retryable: true });
       }
@@ -121,7 +123,11 @@ export function secureKeyStore(options: KeyStoreOptions = {}, ...extra: unknown[
         extra,
         "this key store has no password, so use `requireAuthentication`",
       );
+      if (typeof value !== "string")
+        throw new TypeError(`expected the recovery phrase to be a string, got ${typeof value}`);
       await withEntries(async (phrase, marker) => {
+        const { requirePhrase } = await import("../key-store/require-phrase.ts");
+        requirePhrase(value);
         const stored = await load(phrase, marker);
         if (stored === undefined) {
           await phrase.set(value);
