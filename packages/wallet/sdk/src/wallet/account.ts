@@ -28,6 +28,15 @@ export type WalletAccount =
   | ViewKeys
   | ViewAccountKey;
 
+/** Returns the keys that `accountKeysOf(account, fog)` would return, given its result without `fog`. It derives nothing again. */
+export function addFog(
+  keys: AccountKeys,
+  account: WalletAccount,
+  fog: FogOfAddresses | undefined,
+): AccountKeys {
+  return keys instanceof AccountKey && keys !== account ? keys.withFog(fog) : keys;
+}
+
 /**
  * Derives an account's keys. Addresses that are derived from a recovery phrase or entropy use the network's Fog
  * service.

@@ -18,10 +18,11 @@ import { localSigner, type TransactionSigner } from "../signing/transaction-sign
 import { isMemoryStore, memoryStore } from "../store/memory-store.ts";
 import { SealedStore } from "../store/sealed-store.ts";
 import type { Store } from "../store/store.ts";
-import { accountKeysOf, type WalletAccount } from "./account.ts";
+import { accountKeysOf, addFog, type WalletAccount } from "./account.ts";
 import { checkOpenOptions, SHARED_OPEN_OPTIONS } from "./check-open-options.ts";
 import { guardLog, type WalletLogEntry } from "./log-entry.ts";
 import type { OpenWallet } from "./opened-wallet.ts";
+import { loadNetwork } from "./remembered-network.ts";
 import { restoreWallet } from "./restore-wallet.ts";
 import { EventHub } from "./wallet-events.ts";
 import { logRequests } from "./wallet-log.ts";
@@ -204,12 +205,33 @@ export async function openWallet(options: OpenWalletOptions, ...extra: unknown[]
  * Opens a wallet like `openWallet`, and publishes its events to `events`, so that the caller can observe changes
  * without polling.
  *
+ * @param given The options. `network` may also be the URL of a description.
  * @param isDefaultStore Whether `store` only stands in for a store that the application did not pass.
  */
 export async function openWalletWith(
-  given: OpenWalletOptions,
+  given: Omit<OpenWalletOptions, "network"> & { readonly network: OpenWalletOptions["network"] | string },
   events: EventHub,
   isDefaultStore = false,
+): Promise<OpenWallet> {
+  const { network: source, account, store } = given;
+  if (typeof source !== "string") return openOnNetwork({ ...given, network: source }, events, isDefaultStore);
+
+  // The store's secret does not depend on the network, but the account's addresses do.
+  const keys = await accountKeysOf(account);
+  // A damaged description is not reported as rebuilt, because it holds none of the wallet's state.
+  const records = new SealedStore({ store: store ?? memoryStore(), secret: storeSecretOf(keys) });
+  const { network, remember } = await loadNetwork(source, records);
+  const options = { ...given, network, account: addFog(keys, account, network.fog) };
+  const wallet = await openOnNetwork(options, events, isDefaultStore);
+  // Nothing may be written before the wallet has accepted the store's version.
+  await remember();
+  return wallet;
+}
+
+async function openOnNetwork(
+  given: OpenWalletOptions,
+  events: EventHub,
+  isDefaultStore: boolean,
 ): Promise<OpenWallet> {
   const options = checkOpenOptions(given, OPEN_OPTIONS, "direct");
   if (options.store === undefined || isDefaultStore) requireDevnet(options.network);

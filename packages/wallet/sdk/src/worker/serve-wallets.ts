@@ -1,7 +1,6 @@
 import { encodePrintable } from "@mobilecoin-ts/account";
 import type { Snapshot } from "../account/snapshot.ts";
 import { INTERNALS } from "../internals-key.ts";
-import { localNetwork } from "../network/local-network.ts";
 import type { Network } from "../network/network.ts";
 import { applyNetworkUpdate, type NetworkUpdate } from "../network/stored-network.ts";
 import { indexedDbStore } from "../store/indexed-db-store.ts";
@@ -107,7 +106,7 @@ export async function serveWallet(
     ...(connect && !hasOwnConnection && { connect }),
     ...own,
     ...(store && own.store === undefined && { store }),
-    network: own.network ?? (typeof network === "string" ? await localNetwork({ url: network }) : network),
+    network: own.network ?? network,
   };
   const wallet = await openWalletWith(options, events, isDefaultStore);
   return exposeWallet(wallet, events, sendState, { warmsUp, store });
