@@ -1,5 +1,5 @@
-import { useHistory } from "@mobilecoin-ts/client/react";
-import { describeError, formatAmount, type PageWallet } from "@mobilecoin-ts/client/worker";
+import type { UseHistoryResult } from "@mobilecoin-ts/client/react";
+import { describeError, formatAmount, type HistoryEntry } from "@mobilecoin-ts/client/worker";
 
 const LABELS = {
   received: "Received",
@@ -15,18 +15,18 @@ const LABELS = {
   giftReceived: "Gift received",
 };
 
-export function Activity({ wallet }: { wallet: PageWallet }) {
-  const { entries, hasMore, isLoadingMore, loadMore, error } = useHistory(wallet, { pageSize: 10 });
+export function Activity({ history }: { history: UseHistoryResult }) {
+  const { entries, hasMore, isLoadingMore, loadMore, error } = history;
   return (
     <section>
       <h2>Activity</h2>
       {entries === undefined && <p>Loading…</p>}
       {entries?.length === 0 && <p>No payments yet. Get test MOB to try the wallet.</p>}
       <ol>
-        {entries?.map(({ id, kind, isIncomplete, balanceChanges, time, blockIndex }) => (
+        {entries?.map(({ id, kind, amount, isIncomplete, balanceChanges, time, blockIndex }) => (
           <li key={id}>
             <span>
-              <span>{isIncomplete ? "Balance changed" : LABELS[kind]}</span>
+              <span>{describeEntry({ kind, amount, isIncomplete })}</span>
               <small>
                 {time === undefined ? `Block ${blockIndex}` : new Date(Number(time) * 1000).toLocaleString()}
               </small>
@@ -47,4 +47,13 @@ export function Activity({ wallet }: { wallet: PageWallet }) {
       )}
     </section>
   );
+}
+
+function describeEntry({
+  kind,
+  amount,
+  isIncomplete,
+}: Pick<HistoryEntry, "kind" | "amount" | "isIncomplete">) {
+  if (isIncomplete) return "Balance changed";
+  return kind === "selfTransfer" && amount.value === 0n ? "Cancellation fee" : LABELS[kind];
 }

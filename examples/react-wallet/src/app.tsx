@@ -1,5 +1,5 @@
-import { useWallet } from "@mobilecoin-ts/client/react";
-import { LOCAL_NETWORK, openWallet } from "@mobilecoin-ts/client/worker";
+import { useHistory, useWallet } from "@mobilecoin-ts/client/react";
+import { LOCAL_NETWORK, openWallet, type PageWallet } from "@mobilecoin-ts/client/worker";
 import { useState } from "react";
 import { Activity } from "./activity";
 import { Balance } from "./balance";
@@ -16,17 +16,11 @@ import { type Login, Welcome } from "./welcome";
 const network: string = import.meta.env.VITE_NETWORK ?? LOCAL_NETWORK;
 
 async function unlock({ phrase, password }: Login) {
+  // `save` rejects a mistyped phrase.
+  if (phrase !== undefined) await keys.save(phrase, password);
   const account = phrase ?? (await keys.load(password));
   if (account === undefined) throw new Error("The wallet was removed from this browser.");
-  const wallet = await openWallet({ network, account, store: "devnet-wallet" });
-  try {
-    // Save a new phrase after `openWallet` has validated it, and before the app shows its address.
-    if (phrase !== undefined) await keys.save(phrase, password);
-    return wallet;
-  } catch (error) {
-    await wallet.close();
-    throw error;
-  }
+  return openWallet({ network, account, store: "devnet-wallet" });
 }
 
 export function App() {
@@ -35,12 +29,17 @@ export function App() {
 
   if (wallet === undefined)
     return <Welcome isOpening={status === "opening"} error={error} onOpen={setLogin} />;
+  return <Home wallet={wallet} />;
+}
+
+function Home({ wallet }: { wallet: PageWallet }) {
+  const history = useHistory(wallet, { pageSize: 10 });
   return (
     <>
       <Balance wallet={wallet} />
-      <Send wallet={wallet} />
+      <Send wallet={wallet} unfinished={history.unfinished} />
       <Receive wallet={wallet} devnetUrl={network} />
-      <Activity wallet={wallet} />
+      <Activity history={history} />
     </>
   );
 }

@@ -18,7 +18,7 @@ export function Balance({ wallet }: { wallet: PageWallet }) {
           <span translate="no">{formatAmount(balance.spendable)}</span> available to send
         </small>
       )}
-      {isLagging && <p>Catching up. Recent payments may be missing.</p>}
+      {isLagging && !error && <p>Catching up. Recent payments may be missing.</p>}
       {error && <p role="alert">{`The balance may be out of date. ${describeError(error)}`}</p>}
     </header>
   );

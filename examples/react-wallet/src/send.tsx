@@ -1,117 +1,91 @@
-import { usePayment } from "@mobilecoin-ts/client/react";
-import {
-  createIdempotencyKey,
-  describeError,
-  formatAmount,
-  type PageWallet,
-  type Payment,
-} from "@mobilecoin-ts/client/worker";
-import { useState } from "react";
+import type { PageWallet } from "@mobilecoin-ts/client/worker";
+import { type SyntheticEvent, useState } from "react";
+import { PaymentStatus } from "./payment-status";
+import { Problem } from "./problem";
+import { ReviewDialog } from "./review-dialog";
+import { useReview } from "./use-review";
 
-const STATUSES = {
-  idle: "",
-  pending: "Sending…",
-  paid: "Confirmed. The recipient has been paid.",
-  unknown: "This payment may still go through. Retrying it cannot pay twice.",
-  unpaid: "Not paid. No funds have moved.",
-};
-
-const REPEAT = "Not sent, because you have just sent an equal payment. Check your activity first.";
-
-export function Send({ wallet }: { wallet: PageWallet }) {
-  const { status, payment, error, pay, retry, reset } = usePayment(wallet);
+/** Shows the unfinished payments above the form, so that the user sees them before sending another. */
+export function Send({ wallet, unfinished }: { wallet: PageWallet; unfinished: readonly string[] }) {
   const [to, setTo] = useState("");
   const [amount, setAmount] = useState("");
-  const isEditable = status === "idle" || status === "unpaid";
-  // The wallet rejects an equal payment for ten minutes, in case it is an accident. A new key pays again on purpose.
-  const isRepeat =
-    status === "unknown" && error !== undefined && "code" in error && error.code === "RepeatedPayment";
-  const payee = { to: to.trim(), amount: `${amount.trim()} MOB` };
-  function startAnother() {
+  // The payment that the user last sent or canceled stays on the screen with its result.
+  const [latestId, setLatestId] = useState<string>();
+  const { review, error, isLoading, onSent, open, close } = useReview();
+  const ids =
+    latestId === undefined || unfinished.includes(latestId) ? unfinished : [latestId, ...unfinished];
+
+  function clear() {
     setTo("");
     setAmount("");
-    reset();
+  }
+  function submit(event: SyntheticEvent) {
+    event.preventDefault();
+    const payee = { to: to.trim(), amount: `${amount.trim()} MOB` };
+    open((signal) => wallet.review(payee, { signal }), clear);
   }
   return (
-    <form action={() => pay(payee)}>
-      <h2>Send</h2>
-      {(isEditable || !payment) && (
-        <>
-          <label>
-            Address
-            <input
-              required
-              autoComplete="off"
-              disabled={!isEditable}
-              value={to}
-              onChange={(event) => setTo(event.target.value)}
+    <>
+      {ids.length > 0 && (
+        <section>
+          {ids.map((id) => (
+            <PaymentStatus
+              key={id}
+              wallet={wallet}
+              id={id}
+              onReview={(load) => open(() => load())}
+              onCancel={() => setLatestId(id)}
+              onDismiss={id === latestId ? () => setLatestId(undefined) : undefined}
             />
-          </label>
-          <label>
-            Amount in MOB
-            <input
-              required
-              autoComplete="off"
-              inputMode="decimal"
-              disabled={!isEditable}
-              value={amount}
-              onChange={(event) => setAmount(event.target.value)}
-            />
-          </label>
-        </>
+          ))}
+        </section>
       )}
-      {payment && <Summary payment={payment} />}
-      <p role="status">{isRepeat ? REPEAT : STATUSES[status]}</p>
-      {error && !isRepeat && <Problem text={describeError(error)} />}
-      <div className="buttons">
-        {isEditable && <button type="submit">Send</button>}
-        {isRepeat && (
-          <button type="button" onClick={() => pay(payee, { idempotencyKey: createIdempotencyKey() })}>
-            Pay a second time
+      <form onSubmit={submit}>
+        <h2>Send</h2>
+        <label>
+          Address
+          <input
+            required
+            autoComplete="off"
+            readOnly={isLoading}
+            value={to}
+            onChange={(event) => setTo(event.target.value)}
+          />
+        </label>
+        <label>
+          Amount in MOB
+          <input
+            required
+            autoComplete="off"
+            inputMode="decimal"
+            readOnly={isLoading}
+            value={amount}
+            onChange={(event) => setAmount(event.target.value)}
+          />
+        </label>
+        <Problem error={error} />
+        <div className="buttons">
+          <button type="submit" disabled={isLoading}>
+            {isLoading ? "Checking…" : "Review"}
           </button>
-        )}
-        {status === "unknown" && !isRepeat && (
-          <button type="button" onClick={retry}>
-            Retry
-          </button>
-        )}
-        {(status === "paid" || isRepeat) && (
-          <button type="button" onClick={startAnother}>
-            New payment
-          </button>
-        )}
-      </div>
-    </form>
-  );
-}
-
-/** Keeps a browser's translator away from the amounts in an error. The key replaces text that it has translated. */
-function Problem({ text }: { text: string }) {
-  const [start, ...parts] = text.split(/(\d[\d\s.]* MOB)/);
-  return (
-    <p key={text} role="alert">
-      {start}
-      {parts.map((part, index) => (
-        <span key={index} translate={index % 2 === 0 ? "no" : "yes"}>
-          {part}
-        </span>
-      ))}
-    </p>
-  );
-}
-
-/** Shows the stored payment, because the form is empty after a reload. */
-function Summary({ payment }: { payment: Payment }) {
-  const [code] = payment.recipients.map(String);
-  return (
-    <p>
-      <span translate="no">{formatAmount(payment)}</span>
-      {code && (
-        <span>
-          {" "}
-          to <span translate="no">{`${code.slice(0, 8)}…${code.slice(-8)}`}</span>
-        </span>
+          {/* A review can take long, because it waits if a pending payment has reserved the funds. */}
+          {isLoading && (
+            <button type="button" onClick={close}>
+              Stop
+            </button>
+          )}
+        </div>
+      </form>
+      {review && (
+        <ReviewDialog
+          review={review}
+          onSent={() => {
+            setLatestId(review.id);
+            onSent?.();
+          }}
+          onClose={close}
+        />
       )}
-    </p>
+    </>
   );
 }
