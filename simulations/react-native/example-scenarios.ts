@@ -132,6 +132,18 @@ export async function firstPayment(user: AppUser, devnet: PhoneDevnet, backend: 
   await user.see("Paid");
   await user.capture?.("address-paid");
   assert.equal(await payee.balance(), "17.5 MOB");
+
+  // An equal payment shows a warning, and is sent only if the user insists.
+  await user.press("Done");
+  await user.press("Send");
+  await user.type("Address or payment request", payee.address);
+  await user.type("Amount in MOB", "5");
+  await user.press("Review");
+  await user.see(/Another payment to this recipient/);
+  await user.capture?.("address-repeat");
+  await user.press("Send anyway");
+  await user.see("Paid");
+  assert.equal(await payee.balance(), "22.5 MOB");
 }
 
 /** Restores a funded wallet, reviews a payment, runs `interrupt`, and checks that one payment and one message were sent. */

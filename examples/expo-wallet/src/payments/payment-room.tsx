@@ -100,7 +100,7 @@ export function PaymentRoom(props: {
       )}
       {typeof sheet === "object" && (
         <Sheet title={`Send to ${sheet.to}`} onClose={close}>
-          <Review quote={sheet} warning={sheet.warning} onConfirm={() => confirm(sheet)} onClose={close} />
+          <Review review={sheet} onConfirm={() => confirm(sheet)} onClose={close} />
         </Sheet>
       )}
     </>

@@ -1,11 +1,10 @@
 /** The appearance of payments. These components display their props, and never call the wallet. */
-import type { UsePaymentFlow } from "@mobilecoin-ts/client/react";
 import {
-  type Amount,
   type Bubble,
   formatAmount,
   formatAmountParts,
   type Review as PaymentReview,
+  type PaymentView,
 } from "@mobilecoin-ts/client/react-native";
 import type { ReactNode } from "react";
 import { View } from "react-native";
@@ -35,16 +34,14 @@ const REASONS = {
 
 /** The statuses of a payment outside the chat. */
 const TRANSFER_STATUSES = {
-  checking: ["Checking…", "muted"],
-  idle: ["Not sent", "muted"],
-  notSent: ["Not sent from this device", "muted"],
+  absent: ["Not sent from this device", "muted"],
   pending: STATUSES.pending,
   paid: STATUSES.paid,
   unpaid: STATUSES.failed,
   unknown: ["Not confirmed", "amber", "It may still go through, so do not send another."],
   cancelling: ["Canceling…", "amber", "It may still go through."],
   cancelled: ["Canceled", "muted"],
-} satisfies Record<string, Status>;
+} satisfies Record<PaymentView["status"], Status>;
 
 function Card(props: {
   title: string;
@@ -112,25 +109,35 @@ export function ChatBubble(props: {
 }
 
 /** Shows a payment to an address outside the chat. */
-export function Transfer({ payer }: { payer: Pick<UsePaymentFlow, "payment" | "display" | "actions"> }) {
-  const { status, error } = payer.display;
-  const { retry, review, cancel } = payer.actions;
+export function Transfer(props: { payment: PaymentView; onReview: (review: PaymentReview) => void }) {
+  const { status, amount, recipients, error } = props.payment;
+  const { review, cancel } = props.payment.actions;
+  const retry = useAction();
   const cancellation = useAction();
+  const actionError = (review && retry.error) ?? (cancel && cancellation.error);
   return (
     <Card
       title="Payment"
       status={TRANSFER_STATUSES[status]}
-      amount={payer.payment}
-      isVoid={status === "unpaid" || status === "notSent" || status === "cancelled"}
+      amount={amount}
+      isVoid={status === "unpaid" || status === "absent" || status === "cancelled"}
     >
+      {recipients.map((code) => (
+        <Row key={code} label="To" value={`${code.slice(0, 8)}…${code.slice(-8)}`} />
+      ))}
       {/* If the outcome is unknown, the hint already states what the error would. */}
-      <Problem error={(cancel && cancellation.error) ?? (status === "unknown" ? undefined : error)} />
-      {retry && <Button label="Retry" onPress={retry} />}
-      {review && <Button label="Review" onPress={review} />}
+      <Problem error={actionError ?? (status === "unknown" ? undefined : error)} />
+      {review && (
+        <Button
+          label="Retry"
+          disabled={retry.isBusy}
+          onPress={() => retry.run(() => review().then(props.onReview))}
+        />
+      )}
       {cancel && !cancellation.isBusy && (
         <>
           <Button label="Cancel payment" onPress={() => cancellation.run(cancel)} />
-          <Caption>Canceling costs one network fee.</Caption>
+          <Caption>Canceling may cost one network fee.</Caption>
         </>
       )}
     </Card>
@@ -138,22 +145,22 @@ export function Transfer({ payer }: { payer: Pick<UsePaymentFlow, "payment" | "d
 }
 
 export function Review(props: {
-  quote: Record<"amount" | "fee" | "total", Amount>;
-  warning: Error | undefined;
+  review: PaymentReview;
+  confirmLabel?: string;
   onConfirm: () => void;
   onClose: () => void;
 }) {
-  const { quote, warning, onConfirm, onClose } = props;
+  const { review, confirmLabel = "Send now", onConfirm, onClose } = props;
   return (
     <View style={{ minWidth: 224, gap: 8 }}>
       <View>
-        <Row label="Amount" value={formatAmount(quote.amount)} />
-        <Row label="Network fee" value={formatAmount(quote.fee)} />
-        <Row label="Total" value={formatAmount(quote.total)} />
+        <Row label="Amount" value={formatAmount(review.amount)} />
+        <Row label="Network fee" value={formatAmount(review.fee)} />
+        <Row label="Total" value={formatAmount(review.total)} />
       </View>
-      <Problem error={warning} />
+      <Problem error={review.warning} />
       <Note>Confirmed payments are final.</Note>
-      <Button primary label="Send now" onPress={() => onConfirm()} />
+      <Button primary label={confirmLabel} onPress={() => onConfirm()} />
       <Button label="Not now" onPress={onClose} />
     </View>
   );

@@ -1,4 +1,4 @@
-import { useBalance, useHistory } from "@mobilecoin-ts/client/react";
+import { useBalance, useHistory, usePayment } from "@mobilecoin-ts/client/react";
 import {
   type Chat,
   describeError,
@@ -23,6 +23,7 @@ import {
   Screen,
   useAction,
 } from "../ui";
+import { type PaymentReview, Transfer } from "./payment-views";
 import { Receive } from "./receive";
 import { SendToAddress } from "./send-to-address";
 import { Backup, RemoveWallet } from "./setup";
@@ -50,10 +51,12 @@ export function WalletScreen(props: {
   const { wallet, contacts, onRemoved, onBack } = props;
   const { balance, isLagging, error } = useBalance(wallet);
   const history = useHistory(wallet, { contacts });
-  const [page, setPage] = useState<"send" | "receive" | "backup" | "remove">();
+  const [page, setPage] = useState<"send" | "receive" | "backup" | "remove" | PaymentReview>();
   const faucet = useAction();
   const address = String(wallet.address);
   const close = () => setPage(undefined);
+  // A slow review must not replace a page that the user has opened since.
+  const openRetry = (review: PaymentReview) => setPage((current) => current ?? review);
 
   async function getTestFunds() {
     const response = await fetch(`${DEVNET_URL}/faucet`, {
@@ -65,6 +68,7 @@ export function WalletScreen(props: {
   }
 
   if (page === "send") return <SendToAddress wallet={wallet} onBack={close} />;
+  if (typeof page === "object") return <SendToAddress wallet={wallet} retry={page} onBack={close} />;
   if (page === "receive") return <Receive address={address} onBack={close} />;
   if (page === "backup") return <Backup onBack={close} />;
   if (page === "remove") return <RemoveWallet onRemoved={onRemoved} onBack={close} />;
@@ -98,6 +102,9 @@ export function WalletScreen(props: {
         <Button wide label="Receive" onPress={() => setPage("receive")} />
       </Columns>
       <Problem error={faucet.error ?? history.error} />
+      {history.unfinished.map((id) => (
+        <UnfinishedPayment key={id} wallet={wallet} id={id} onReview={openRetry} />
+      ))}
       <View style={{ marginTop: 8 }}>
         <Heading>Activity</Heading>
         {history.entries?.length === 0 && <Note>No payments yet. Get test MOB to start.</Note>}
@@ -117,6 +124,15 @@ export function WalletScreen(props: {
       <Button label="Replace wallet" onPress={() => setPage("remove")} />
     </Screen>
   );
+}
+
+function UnfinishedPayment(props: {
+  wallet: NativeWallet;
+  id: string;
+  onReview: (review: PaymentReview) => void;
+}) {
+  const payment = usePayment(props.wallet, props.id);
+  return payment ? <Transfer payment={payment} onReview={props.onReview} /> : null;
 }
 
 function describeEntry({ kind, amount, counterparties, isIncomplete }: HistoryEntry): string {
