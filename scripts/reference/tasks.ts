@@ -22,16 +22,16 @@ const EXPORT_RULES: Rules = [
   ],
   [
     "tasks/track.md",
-    /^(Found)?Payment$|^Payment(Attempt|Output|Page|Purpose|Query|Status|Terms)|^(PaidOutput|CancelOptions|WaitOptions|VoidReason)/,
+    /^(Found)?Payment$|^Payment(Attempt|Output|Page|Purpose|Query|Status|Terms|View)|^(PaidOutput|CancelOptions|WaitOptions|VoidReason)/,
   ],
   [
     "tasks/send.md",
-    /^Pay|Payment$|IdempotencyKey|^(Quote|MaxSpendable|Fee|Merge)|^(Submit|Sweep|Memo)Options/,
+    /^Pay|Payment$|IdempotencyKey|^(Review|Quote|MaxSpendable|Fee|Merge)|^(Submit|Sweep|Memo)Options/,
   ],
-  ["tasks/amounts.md", /Amount|^Token$/],
+  ["tasks/amounts.md", /Amount|^(Token|toJson)$/],
   ["tasks/history.md", /History|Counterparty/i],
   ["tasks/gifts.md", /Gift|Swap|Offer|Claim|Reserve|[tT]ransfer/],
-  ["tasks/chat.md", /^(openChat|Chat|Conversation|Bubble|Review|(read)?UnverifiedMessage)$/],
+  ["tasks/chat.md", /^(openChat|Chat|Conversation|Bubble|(read)?UnverifiedMessage)$/],
   ["tasks/stores.md", /Store(?!Access|Name|dRecord)|Password/],
   ["tasks/networks.md", /Network|^(main|test)net|^connect|Credentials|Transport|Enclave|^ServiceName/i],
   ["tasks/recover.md", /Recover|Restorable|PlanScan|ScanPlan|Coverage|SubaddressSearch/i],
@@ -56,7 +56,7 @@ const WALLET_METHOD_RULES: Rules = [
   ["tasks/balance.md", /^(balance|sync|events|catchUp|watch)$/],
   ["tasks/offline-signing.md", /Sign|Unsigned|KeyImage|viewKeys/i],
   ["tasks/receive.md", /^(paymentRequest|addressAt|trackSubaddresses|lookAt|receivedOutputs)$|Receipt/],
-  ["tasks/send.md", /^(pay|quote|prepare|submit|maxSpendable|merge|minimumFee|sweep)$/],
+  ["tasks/send.md", /^(pay|review|quote|prepare|submit|maxSpendable|merge|minimumFee|sweep)$/],
   ["tasks/track.md", /Payment|^(cancel|discard|adopt|resume|reconcile|transaction)$/i],
   ["tasks/history.md", /^history$/],
   ["tasks/gifts.md", /Reserve/],
@@ -76,9 +76,9 @@ const PLATFORM_RULES: Rules = [
 export const EVERYDAY_CALLS = `
   openWallet wallet.close generateMnemonic wallet.balance wallet.sync wallet.events snapshot.amounts snapshot.balance
   wallet.paymentRequest wallet.addressAt snapshot.paidRequests requestTestFunds
-  wallet.pay wallet.quote wallet.maxSpendable wallet.sweep wallet.prepare wallet.submit createIdempotencyKey
-  payment.confirmed wallet.findPayment wallet.payments wallet.cancel wallet.history
-  parseAmount formatAmount describeError readOutcome gifts.create gifts.claim openChat
+  wallet.pay wallet.review wallet.quote wallet.maxSpendable wallet.sweep wallet.prepare wallet.submit createIdempotencyKey
+  payment.confirmed wallet.watchPayment wallet.findPayment wallet.payments wallet.cancel wallet.history
+  parseAmount formatAmount toJson describeError readOutcome gifts.create gifts.claim openChat
   localNetwork fileStore indexedDbStore memoryStore readPrintable
   useWallet useBalance useHistory usePayment useChat useConversation
   createServiceClient service.follow accounts.create accounts.get addresses.assign invoices.create invoices.get
@@ -89,7 +89,7 @@ export const EVERYDAY_CALLS = `
 /** The names that precede all others on their pages, in order. */
 const FIRST = [
   ...EVERYDAY_CALLS,
-  ..."OpenWalletOptions OpenWallet PageWallet Snapshot Payee PayOptions Payment SdkError HistoryEntry".split(
+  ..."OpenWalletOptions OpenWallet PageWallet Snapshot Payee PayOptions Review Payment PaymentView SdkError HistoryEntry".split(
     " ",
   ),
   ..."mainnet testnet AccountKey ledgerSigner ServiceClient Invoice Deposit TransactionLog".split(" "),
