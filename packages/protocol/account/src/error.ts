@@ -28,7 +28,12 @@ export interface AccountErrorData {
    * The recovery phrase is invalid: a word is missing, misspelled or out of order.
    * @remedy Ask the user to check each word and their order.
    */
-  readonly InvalidMnemonic: ErrorData;
+  readonly InvalidMnemonic: ErrorData & {
+    /** Set if a word is not in the BIP-39 list, to the position of the first such word, counted from 1. */
+    readonly position?: number;
+    /** Set if all words are in the list but their number is invalid, to that number. */
+    readonly wordCount?: number;
+  };
   /**
    * The entropy length is not supported by BIP-39.
    * @remedy Use 16, 20, 24, 28 or 32 bytes.

@@ -158,11 +158,13 @@ function explain(words: readonly string[]): AccountError {
     const others = unknown === 1 ? "" : `; more unknown words follow (${unknown - 1})`;
     return invalidMnemonic(
       `word ${at + 1} of the phrase, "${word}", is not in the BIP-39 list: ${advice}${others}`,
+      { position: at + 1 },
     );
   }
   if (!PHRASE_LENGTHS.includes(words.length)) {
     return invalidMnemonic(
       `the phrase has ${words.length} words, expected 12, 15, 18, 21 or 24: check it against your backup`,
+      { wordCount: words.length },
     );
   }
   return invalidMnemonic(
@@ -177,6 +179,6 @@ function likelyWords(words: readonly string[], at: number): readonly string[] {
   return (matching.length > 0 ? matching : near).slice(0, 3);
 }
 
-function invalidMnemonic(message: string): AccountError {
-  return new AccountError("InvalidMnemonic", message);
+function invalidMnemonic(message: string, data: Readonly<Record<string, number>> = {}): AccountError {
+  return new AccountError("InvalidMnemonic", message, { data });
 }

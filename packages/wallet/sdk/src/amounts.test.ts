@@ -16,18 +16,36 @@ describe("token amounts", () => {
     ["7", 8192n, 7n],
     ["1 250.5 MOB", 0n, 1_250_500_000_000_000n],
     ["1\u202f250\u00a0000 eusd\n", 1n, 1_250_000_000_000n],
+    [".5", 0n, 500_000_000_000n],
+    [".5 MOB", 0n, 500_000_000_000n],
+    ["5.", 1n, 5_000_000n],
+    ["1 250. MOB", 0n, 1_250_000_000_000_000n],
+    [".0", 8192n, 0n],
     ["5MOB", 0n, 5_000_000_000_000n],
     ["\u200b１２.5", 0n, 12_500_000_000_000n],
   ])("parses %s of token %s", (text, tokenId, value) => {
     expect(parseTokenAmount(text, tokenId)).toBe(value);
   });
 
-  test.each(["", "-1", "1e3", "10²", "1.", ".5", "0x10", "0.0000000000001", "MOB", "5 MOB 6"])(
-    "refuses %j",
-    (text) => {
-      expect(() => parseTokenAmount(text)).toThrow(expect.objectContaining({ code: "AmountFormat" }));
-    },
-  );
+  test.each([
+    "",
+    "-1",
+    "1e3",
+    "10²",
+    ".",
+    ". MOB",
+    "..5",
+    "5..",
+    ".5.",
+    "1 .5",
+    "-.5",
+    "0x10",
+    "0.0000000000001",
+    "MOB",
+    "5 MOB 6",
+  ])("refuses %j", (text) => {
+    expect(() => parseTokenAmount(text)).toThrow(expect.objectContaining({ code: "AmountFormat" }));
+  });
 
   test.each([
     ["1,5", /ambiguous.*1500 or 1\.5/],
@@ -207,4 +225,15 @@ test.each([1, "1"])("the amount functions read the token id %o", (tokenId) => {
   expect(Reflect.apply(formatTokenAmount, undefined, [5n, tokenId])).toBe("0.000005 eUSD");
   expect(Reflect.apply(parseAmount, undefined, ["2", tokenId])).toEqual({ value: 2_000_000n, tokenId: 1n });
   expect(Reflect.apply(parseTokenAmount, undefined, ["2", tokenId])).toBe(2_000_000n);
+});
+
+test("an amount for an input field has no separators, and parses to the same amount", () => {
+  for (const text of ["1234567.000001 eUSD", "1040 MOB", "0.5 MOB", "2500 FauxUSD"]) {
+    const amount = parseAmount(text, testnet);
+    const { number, symbol } = formatAmountParts(amount, { useGrouping: false, network: testnet });
+    expect(`${number} ${symbol}`).toBe(text);
+  }
+  const format = (useGrouping: boolean) =>
+    formatAmountParts(parseAmount("1040.5 MOB"), { locale: "de", useGrouping }).number;
+  expect([format(true), format(false), format(true)]).toEqual(["1.040,5", "1040,5", "1.040,5"]);
 });

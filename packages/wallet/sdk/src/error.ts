@@ -41,7 +41,14 @@ export interface SdkErrorData {
    * @remedy Correct the amount. The message explains the expected format.
    * @retryable no
    */
-  readonly AmountFormat: ErrorData;
+  readonly AmountFormat: ErrorData & {
+    /** Set if the number has a comma, or a misplaced space or decimal point. */
+    readonly reason?: "separator";
+    /** Set if the number has too many decimal places, to the number that its unit allows. */
+    readonly maxDecimals?: number;
+    /** Set if the amount is in another token, to the symbol of the expected one. */
+    readonly expectedSymbol?: string;
+  };
   /**
    * The amount exceeds the maximum value of an output.
    * @remedy Use a smaller amount.

@@ -1,6 +1,6 @@
 import { parseDecimal } from "@mobilecoin-ts/documents/internal";
 import type { Amount } from "@mobilecoin-ts/transaction";
-import { SdkError } from "./error.ts";
+import { SdkError, type SdkErrorData } from "./error.ts";
 import { rejectExtraArguments } from "./known-fields.ts";
 import type { Token } from "./network/network.ts";
 import { readTokenId } from "./token-id.ts";
@@ -16,13 +16,14 @@ import {
 
 const U64_LIMIT = 1n << 64n;
 
-/** Matches a decimal number. Spaces may separate the thousands, and the fractional part is optional. */
-const NUMBER = /^(\d{1,3}(?: \d{3})+|\d+)(?:\.(\d+))?$/;
+/** Matches a decimal number. Spaces may separate the thousands, and one side of the decimal point may be empty. */
+const NUMBER = /^(?=\.?\d)(\d{1,3}(?: \d{3})+|\d*)(?:\.(\d*))?$/;
 
 /**
  * Parses an amount such as `12.5 MOB`, and returns its value in smallest units together with its token.
  *
- * It accepts the output of `formatAmount` for any non-negative amount, and rejects ambiguous input such as `1,500 MOB`.
+ * It accepts the output of `formatAmount` for any non-negative amount, and typed numbers such as `.5 MOB` and `5. MOB`. It
+ * rejects ambiguous input such as `1,500 MOB`.
  *
  * @param text A decimal number, followed by a token's symbol.
  * @param tokenOrNetwork The expected token's id, with which the text may omit the symbol, or the network whose token
@@ -111,7 +112,8 @@ export function parseTokenAmount(
   },
 ): bigint {
   requireTokenSource("parseTokenAmount", network);
-  const formatError = (reason: string) => new SdkError("AmountFormat", `"${text.slice(0, 50)}" ${reason}`);
+  const formatError = (reason: string, data: SdkErrorData["AmountFormat"] = {}) =>
+    new SdkError("AmountFormat", `"${text.slice(0, 50)}" ${reason}`, { data });
   const id = readTokenId(tokenId);
   const { number, name } = splitAmount(text);
   const unit = name === "" ? getDefaultUnit(id) : findUnit(name, network);
@@ -119,15 +121,17 @@ export function parseTokenAmount(
   // A unit needs two letters or a space before it, so that `1e3` and `0x10` are not read as numbers with a unit.
   const hasUnit = /^$|^\p{L}{2}/u.test(name) || number.endsWith(" ");
   if (match === null || !hasUnit)
-    throw formatError(explainNumber(hasUnit ? number.trimEnd() : number + name));
+    throw formatError(...explainNumber(hasUnit ? number.trimEnd() : number + name));
   const { symbol } = findToken(id, network) ?? getDefaultUnit(id);
-  if (unit?.id !== id) throw formatError(`is not in ${symbol}; enter the amount in ${symbol}`);
+  if (unit?.id !== id)
+    throw formatError(`is not in ${symbol}; enter the amount in ${symbol}`, { expectedSymbol: symbol });
   const [, whole = "", fraction = ""] = match;
   const value = parseDecimal({ whole: whole.replaceAll(" ", ""), fraction }, unit);
   if (value === undefined) {
     const advice = unit.symbol === symbol ? "" : `; for whole tokens, write ${symbol} after the number`;
     throw formatError(
       `has ${fraction.length} decimal places, but ${unit.symbol} allows at most ${unit.decimals}${advice}`,
+      { maxDecimals: unit.decimals },
     );
   }
   if (value >= U64_LIMIT) {
@@ -136,12 +140,18 @@ export function parseTokenAmount(
   return value;
 }
 
-function explainNumber(number: string): string {
+function explainNumber(number: string): [message: string, data?: SdkErrorData["AmountFormat"]] {
   if (/^[\d., '’_]*[,'’_][\d., '’_]*$/.test(number)) {
-    return "is ambiguous; use a decimal point and no thousands separator, as in 1500 or 1.5";
+    return [
+      "is ambiguous; use a decimal point and no thousands separator, as in 1500 or 1.5",
+      { reason: "separator" },
+    ];
   }
   if (/^\d[\d .]*$/.test(number)) {
-    return "has misplaced spaces or decimal points; use a format such as 1500, 1 500 or 1.5";
+    return [
+      "has misplaced spaces or decimal points; use a format such as 1500, 1 500 or 1.5",
+      { reason: "separator" },
+    ];
   }
-  return "is not an amount; enter a decimal number such as 12.5";
+  return ["is not an amount; enter a decimal number such as 12.5"];
 }

@@ -4,6 +4,7 @@ import { AccountError, type AccountErrorCode } from "@mobilecoin-ts/account/inte
 import type { ErrorData } from "@mobilecoin-ts/runtime";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SdkError, type SdkErrorCode } from "../error.ts";
+import { parseAmount } from "../parse-amount.ts";
 import { insufficientFunds, keyCancelled, keyReused, paymentStopped } from "../payments/model/errors.ts";
 import { readOutcome, withOutcome } from "../payments/model/outcome.ts";
 import { reportLag } from "../payments/plan/shortfall.ts";
@@ -146,4 +147,34 @@ test("an action that a payment's state prevents does not blame the amount", asyn
   await using wallet = await walletOf(account, ledger);
   const { id } = await wallet.pay({ to: wallet.address, amount: MOB });
   expect(await wallet.discard(id).catch(describeError)).toMatch(/Check its status/);
+});
+
+test.each([
+  [
+    `${"zoo ".repeat(6)}rokcet ${"zoo ".repeat(5)}`,
+    "Word 7 of this recovery phrase is not valid. Check its spelling.",
+  ],
+  ["zoo ".repeat(23), "This recovery phrase has 23 words. Check for a missing or extra word."],
+  ["zoo ".repeat(24), "This recovery phrase is not valid. Check each word and their order."],
+  ["my password", "This recovery phrase is not valid. Check each word and their order."],
+])("locates the mistake in a phrase without quoting it: %#", async (phrase, sentence) => {
+  expect(await AccountKey.derive(phrase).catch(describeError)).toBe(sentence);
+});
+
+test.each([
+  ["1,5 MOB", "Enter the amount with a decimal point and no other separators, as in 1500.25."],
+  ["1.5.0 MOB", "Enter the amount with a decimal point and no other separators, as in 1500.25."],
+  ["0.0000001 eUSD", "Enter an amount with at most 6 decimal places."],
+  ["1.5 units of token 7", "Enter a whole number."],
+  ["99999999 MOB", "This amount is too large."],
+  ["five MOB", "This amount is not valid."],
+])("explains the mistake in %s, also in a payment", async (amount, sentence) => {
+  expect(await Promise.resolve(amount).then(parseAmount).catch(describeError)).toBe(sentence);
+  await using wallet = await walletOf(AccountKey.random(), ledgerOfStrangers());
+  expect(await wallet.quote({ to: wallet.address, amount }).catch(describeError)).toBe(sentence);
+});
+
+test("names the expected token of an amount", async () => {
+  const parse = async () => parseAmount("5 MOB", 1n);
+  expect(await parse().catch(describeError)).toBe("Enter the amount in eUSD.");
 });

@@ -102,6 +102,9 @@ type Detail<Code extends SdkErrorCode> =
 
 /** A sentence for every declared reason or state. A new one does not compile until it is listed here. */
 const BY_DETAIL: Readonly<Partial<Record<SdkErrorCode, Readonly<Record<string, string>>>>> = {
+  AmountFormat: {
+    separator: "Enter the amount with a decimal point and no other separators, as in 1500.25.",
+  },
   InvalidPayment: {
     cannotRetry: "This payment cannot be retried from here.",
     partlyPaid: "This request already has a payment. Ask for a new request for the rest.",
@@ -207,7 +210,8 @@ export function describeError(error: unknown): string {
   const outcome = findErrorOutcome(error)?.outcome;
   if (outcome !== undefined && outcome !== "unpaid") return MAY_BE_PAID;
   // Another copy of the SDK may be newer, and have codes that the tables lack.
-  if (error instanceof AccountError) return BY_ACCOUNT_CODE[error.code] ?? UNEXPECTED;
+  if (error instanceof AccountError)
+    return describePhrase(error) ?? BY_ACCOUNT_CODE[error.code] ?? UNEXPECTED;
   if (isOverlongGiftNote(error)) return NOTE_TOO_LONG;
   if (!(error instanceof SdkError)) return UNEXPECTED;
   if (outcome === undefined && !isNonPaying(error) && PAYMENT_FAILURES.includes(error.code))
@@ -222,6 +226,16 @@ export function describeError(error: unknown): string {
     BY_CODE[error.code] ??
     (reason ? BY_REASON[reason] : UNEXPECTED)
   );
+}
+
+/** Returns a sentence that locates the mistake in a recovery phrase. It quotes no word, because apps log these sentences. */
+function describePhrase({ code, data }: AccountError): string | undefined {
+  if (code !== "InvalidMnemonic") return undefined;
+  if (typeof data.position === "number")
+    return `Word ${data.position} of this recovery phrase is not valid. Check its spelling.`;
+  return typeof data.wordCount === "number"
+    ? `This recovery phrase has ${data.wordCount} words. Check for a missing or extra word.`
+    : undefined;
 }
 
 /** Recognizes the `TransactionError` by its codes, because a page receives only a copy of it from the wallet's worker. */
@@ -248,11 +262,14 @@ function describeReplacement({ data }: SdkError): string | undefined {
 function describeData(error: SdkError): string | undefined {
   const { code, data } = error;
   switch (code) {
+    case "AmountFormat":
+      return describeAmount(error);
     case "InsufficientFunds":
       return describeShortfall(error);
     case "IdempotencyKeyReused":
       return readKeyRejection(error) === "cancelled" ? "This payment was canceled." : undefined;
     case "InvalidPayment":
+      if (isAmountError(error.cause)) return describeError(error.cause);
       if (data.maxNoteLength !== undefined) return NOTE_TOO_LONG;
       return data.isCancelRequested ? "This payment was canceled before it was sent." : undefined;
     case "UnknownPayment":
@@ -270,6 +287,18 @@ function describeData(error: SdkError): string | undefined {
     default:
       return undefined;
   }
+}
+
+function isAmountError(error: unknown): boolean {
+  return error instanceof SdkError && (error.code === "AmountFormat" || error.code === "AmountTooLarge");
+}
+
+function describeAmount({ data: { expectedSymbol, maxDecimals } }: SdkError): string | undefined {
+  if (expectedSymbol !== undefined) return `Enter the amount in ${expectedSymbol}.`;
+  if (maxDecimals === undefined) return undefined;
+  return maxDecimals === 0
+    ? "Enter a whole number."
+    : `Enter an amount with at most ${maxDecimals} decimal places.`;
 }
 
 function describeShortfall({ data }: SdkError): string | undefined {

@@ -1,12 +1,10 @@
-import { encodePrintable } from "@mobilecoin-ts/account";
 import { copyWithToString } from "@mobilecoin-ts/account/internal/address-text";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { checkOptions } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { preventProxy } from "../prevent-proxy.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
+import { toJson } from "../to-json.ts";
 import { runSpendingCall } from "./calls/spending-call.ts";
 import type { AttemptSummary } from "./journal/attempt.ts";
 import { findAttemptState } from "./journal/payment-keys-index.ts";
@@ -253,7 +251,7 @@ export class Payment implements PaymentTerms {
   }
 
   /**
-   * Returns the fields as JSON values: integers as decimal strings, bytes as hex, and addresses as printable codes.
+   * Returns the fields in the format of `toJson`: integers as decimal strings, bytes as hex, and addresses as printable codes.
    *
    * @returns The object that `JSON.stringify` serializes.
    * @example
@@ -266,7 +264,7 @@ export class Payment implements PaymentTerms {
    * ```
    */
   toJSON(): unknown {
-    return Object.fromEntries(Object.entries(this).map(([name, value]) => [name, jsonOf(value)]));
+    return toJson({ ...this });
   }
 }
 
@@ -313,32 +311,4 @@ function describeAttempt(record: PaymentSummary, attempt: AttemptSummary): Payme
 
 function omitSecret({ role, publicKey, amount, recipient }: PaymentOutput): PaymentOutput {
   return { role, publicKey, amount, recipient: recipient && copyWithToString(recipient) };
-}
-
-function jsonOf(value: unknown): unknown {
-  if (typeof value === "bigint") return String(value);
-  if (typeof value !== "object" || value === null) return value;
-  if (isBytes(value)) return bytesToHex(value);
-  if (value instanceof Date) return value.toISOString();
-  if (Array.isArray(value)) return value.map(jsonOf);
-  if (isAddress(value)) return encodePrintable({ kind: "publicAddress", address: value });
-  return Object.fromEntries(Object.entries(value).map(([name, part]) => [name, jsonOf(part)]));
-}
-
-function isAddress(value: object): value is PaymentTerms["recipients"][number] {
-  return "spendPublicKey" in value;
-}
-
-export interface PaymentPageOptions {
-  /** The `cursor` of the previous page. Defaults to the start of the journal. */
-  readonly after?: number;
-  /** The maximum number of payments to return. Defaults to 100. */
-  readonly limit?: number;
-}
-
-export interface PaymentPage {
-  /** The payments on this page. The list is empty at the end of the journal. */
-  readonly payments: readonly Payment[];
-  /** The position after this page. Pass it as `after` to read the next page. */
-  readonly cursor: number;
 }

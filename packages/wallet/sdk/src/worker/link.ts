@@ -1,3 +1,4 @@
+import { hasToJson } from "../to-json.ts";
 import { fieldsOf } from "./fields-of.ts";
 import { type PackedError, packError, unpackError } from "./packed-error.ts";
 
@@ -77,7 +78,7 @@ export interface LinkOptions {
 const ROOT = 0;
 
 /**
- * Makes remote calls to another thread. Arguments and results are copied, and errors retain their code and data.
+ * Makes remote calls to another thread. Arguments and results are copied, and errors retain their code, data and stack.
  * Functions and methods are proxied and run on the thread that owns them. Abort signals and async generators also work
  * across the link.
  *
@@ -353,10 +354,6 @@ type Step = () => Promise<IteratorResult<unknown>>;
 /** Returns undefined in older versions of Hermes, where a link keeps its functions until it is closed. */
 function finalizer(release: (id: number) => void): FinalizationRegistry<number> | undefined {
   return typeof FinalizationRegistry === "undefined" ? undefined : new FinalizationRegistry(release);
-}
-
-function hasToJson(value: object): value is { toJSON(): unknown } {
-  return "toJSON" in value && typeof value.toJSON === "function";
 }
 
 function isAsyncGenerator(value: object): value is AsyncGenerator {
