@@ -6,6 +6,7 @@ import { attachOutcome, type ErrorOutcome, findErrorOutcome } from "../payments/
 export interface PackedError<Packed> {
   readonly name: string;
   readonly message: string;
+  readonly stack: string | undefined;
   /** Set if the error is a `CodedError`. */
   readonly coded?: { readonly code: string; readonly data: ErrorData; readonly retryable: boolean };
   readonly cause?: Packed;
@@ -17,10 +18,12 @@ export interface PackedError<Packed> {
 class RemoteError extends CodedError<string> {}
 
 export function packError<Packed>(error: Error, pack: (part: unknown) => Packed): PackedError<Packed> {
-  const { name, message } = error;
+  const { name, message, stack } = error;
   const outcome = error instanceof SdkError ? undefined : findErrorOutcome(error);
   return {
-    ...{ name, message },
+    name,
+    message,
+    stack,
     ...(error instanceof CodedError
       ? { coded: { code: error.code, data: error.data, retryable: error.retryable } }
       : {}),
@@ -31,6 +34,9 @@ export function packError<Packed>(error: Error, pack: (part: unknown) => Packed)
 
 export function unpackError<Packed>(packed: PackedError<Packed>, unpack: (part: Packed) => unknown): Error {
   const error = recreateError(packed, unpack);
+  // The copy's own frames would only show the link's message handler.
+  if (packed.stack !== undefined)
+    Object.defineProperty(error, "stack", { value: packed.stack, writable: true, configurable: true });
   return packed.outcome === undefined ? error : attachOutcome(error, packed.outcome);
 }
 
@@ -49,7 +55,7 @@ function recreateError<Packed>(
   }
   if (name === "RangeError") return new RangeError(message, cause);
   if (name === "TypeError") return new TypeError(message, cause);
-  // Other errors, such as `AbortError`, retain only their name, message and cause.
+  // Other errors, such as `AbortError`, retain only their name, message, stack and cause.
   const error = new Error(message, cause);
   error.name = name;
   return error;

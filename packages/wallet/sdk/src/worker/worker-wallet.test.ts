@@ -239,3 +239,13 @@ test("a page approves a sweep", async () => {
   const { amount } = await wallet.sweep(invoice.to, { reserve: MOB, approve });
   expect(approve.mock.calls).toMatchObject([[{ amount, total: 5n * MOB }]]);
 });
+
+test("an error keeps the worker's stack, and so does its cause", async () => {
+  await expect(open({ account: "no phrase" })).rejects.toMatchObject({
+    stack: expect.stringContaining("at readPhrase"),
+  });
+  await using wallet = await open();
+  const error: unknown = await wallet.quote({ ...invoice, amount: "1,5 MOB" }).catch((thrown) => thrown);
+  expect(error).toMatchObject({ cause: { stack: expect.stringContaining("at parseTokenAmount") } });
+  expect(JSON.stringify(error)).not.toContain("stack");
+});
