@@ -4,6 +4,7 @@ import { syncDirectory, writeFileAtomically } from "@mobilecoin-ts/runtime/files
 import { SdkError } from "../error.ts";
 import { rejectExtraArguments } from "../known-fields.ts";
 import { preventProxy } from "../prevent-proxy.ts";
+import { makeDisposable } from "../store/disposable-store.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { DirectoryLock } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
@@ -18,7 +19,7 @@ const LMDB_FILE = "data.mdb";
  * If the directory holds an `lmdbStore` instead, the methods throw `StoreUnavailable`.
  *
  * @param directory The directory's path. Use a separate one for each network.
- * @returns The store to pass to `openWallet`. Close it after the wallet.
+ * @returns The store to pass to `openWallet`. Close it after the wallet, or declare it with `await using`.
  * @example
  * ```ts
  * import { openWallet, testnet } from "@mobilecoin-ts/client";
@@ -26,17 +27,15 @@ const LMDB_FILE = "data.mdb";
  *
  * declare const mnemonic: string; // The recovery phrase.
  *
- * const store = fileStore("./wallet-data");
- * const wallet = await openWallet({ network: testnet, account: mnemonic, store });
+ * await using store = fileStore("./wallet-data");
+ * await using wallet = await openWallet({ network: testnet, account: mnemonic, store });
  * await wallet.sync();
- * await wallet.close();
- * await store.close();
  * ```
  */
-export function fileStore(directory: string): Store;
-export function fileStore(directory: string, ...extra: unknown[]): Store {
+export function fileStore(directory: string): Store & AsyncDisposable;
+export function fileStore(directory: string, ...extra: unknown[]): Store & AsyncDisposable {
   rejectExtraArguments("fileStore(directory)", extra);
-  return new FileStore(resolve(directory));
+  return makeDisposable(new FileStore(resolve(directory)));
 }
 
 class FileStore implements Store {

@@ -6,6 +6,7 @@ import { toPlainBytes } from "@mobilecoin-ts/runtime/internal";
 import { SdkError } from "../error.ts";
 import { rejectExtraArguments } from "../known-fields.ts";
 import { preventProxy } from "../prevent-proxy.ts";
+import { makeDisposable } from "../store/disposable-store.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { DirectoryLock } from "./directory-lock.ts";
 import { diskFailure } from "./disk-failure.ts";
@@ -23,7 +24,7 @@ const AFTER_NAMES = "\x7f";
  * `lmdb` package; if that is unavailable, use `fileStore`.
  *
  * @param directory The directory's path. Use a separate one for each network.
- * @returns The store to pass to `openWallet`. Close it after the wallet.
+ * @returns The store to pass to `openWallet`. Close it after the wallet, or declare it with `await using`.
  * @example
  * ```ts
  * import { openWallet, testnet } from "mobilecoin-ts/sdk";
@@ -31,17 +32,15 @@ const AFTER_NAMES = "\x7f";
  *
  * declare const mnemonic: string; // The recovery phrase.
  *
- * const store = lmdbStore("./wallet-db");
- * const wallet = await openWallet({ network: testnet, account: mnemonic, store });
+ * await using store = lmdbStore("./wallet-db");
+ * await using wallet = await openWallet({ network: testnet, account: mnemonic, store });
  * await wallet.sync();
- * await wallet.close();
- * await store.close();
  * ```
  */
-export function lmdbStore(directory: string): Store;
-export function lmdbStore(directory: string, ...extra: unknown[]): Store {
+export function lmdbStore(directory: string): Store & AsyncDisposable;
+export function lmdbStore(directory: string, ...extra: unknown[]): Store & AsyncDisposable {
   rejectExtraArguments("lmdbStore(directory)", extra);
-  return new LmdbStore(resolve(directory));
+  return makeDisposable(new LmdbStore(resolve(directory)));
 }
 
 interface Opened {

@@ -3,6 +3,7 @@ import { isBytes } from "@mobilecoin-ts/runtime/internal";
 import { requireType } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { rejectExtraArguments } from "../known-fields.ts";
+import { makeDisposable } from "../store/disposable-store.ts";
 import { requireStoreName, type Store } from "../store/store.ts";
 import { swappingUpdate } from "../store/swapping-update.ts";
 import type { SqliteDatabase, SqliteLibrary } from "./peer-types.ts";
@@ -22,7 +23,7 @@ PRAGMA user_version = ${VERSION};`;
  *
  * @param name The database's name. Use a separate one for each network.
  * @param library The SQLite module. Defaults to expo-sqlite.
- * @returns The store to pass to `openWallet`. Close it after the wallet.
+ * @returns The store to pass to `openWallet`. Close it after the wallet, or declare it with `await using`.
  * @example
  * ```ts
  * import { openWallet, sqliteStore, testnet } from "@mobilecoin-ts/client/react-native";
@@ -32,8 +33,12 @@ PRAGMA user_version = ${VERSION};`;
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: sqliteStore("wallet") });
  * ```
  */
-export function sqliteStore(name: string, library?: SqliteLibrary): Store;
-export function sqliteStore(name: string, library?: SqliteLibrary, ...extra: unknown[]): Store {
+export function sqliteStore(name: string, library?: SqliteLibrary): Store & AsyncDisposable;
+export function sqliteStore(
+  name: string,
+  library?: SqliteLibrary,
+  ...extra: unknown[]
+): Store & AsyncDisposable {
   rejectExtraArguments("sqliteStore(name, library)", extra);
   requireType("sqliteStore", "name", "string", name);
   const queue = new TaskQueue();
@@ -69,7 +74,7 @@ export function sqliteStore(name: string, library?: SqliteLibrary, ...extra: unk
         return changesOne("UPDATE records SET value = ? WHERE value = ? AND name = ?", next, seen);
       }),
   });
-  return {
+  return makeDisposable({
     async get(record) {
       requireStoreName(record);
       return queue.run(() => read(record));
@@ -93,7 +98,7 @@ export function sqliteStore(name: string, library?: SqliteLibrary, ...extra: unk
         database = undefined;
         await opened?.closeAsync();
       }),
-  };
+  });
 }
 
 async function open(name: string, library = peers["expo-sqlite"]?.()): Promise<SqliteDatabase> {

@@ -4,6 +4,7 @@ import { requireType } from "../check-options.ts";
 import { SdkError } from "../error.ts";
 import { rejectExtraArguments } from "../known-fields.ts";
 import { preventProxy } from "../prevent-proxy.ts";
+import { makeDisposable } from "./disposable-store.ts";
 import { requireStoreName, type Store } from "./store.ts";
 
 /** The version of the database schema: a single table keyed by record name. Records are versioned separately. */
@@ -24,7 +25,7 @@ const LOST = new Error("the browser has lost the record");
  * evicts it after seven days without a visit.
  *
  * @param name The name of the database, which must not be used for anything else.
- * @returns The store to pass to `openWallet`. Close it after the wallet.
+ * @returns The store to pass to `openWallet`. Close it after the wallet, or declare it with `await using`.
  * @example
  * ```ts
  * import { indexedDbStore, openWallet, testnet } from "@mobilecoin-ts/client";
@@ -35,11 +36,11 @@ const LOST = new Error("the browser has lost the record");
  * const wallet = await openWallet({ network: testnet, account: mnemonic, store: indexedDbStore("wallet") });
  * ```
  */
-export function indexedDbStore(name: string): Store;
-export function indexedDbStore(name: string, ...extra: unknown[]): Store {
+export function indexedDbStore(name: string): Store & AsyncDisposable;
+export function indexedDbStore(name: string, ...extra: unknown[]): Store & AsyncDisposable {
   rejectExtraArguments("indexedDbStore(name)", extra);
   requireType("indexedDbStore", "name", "string", name);
-  return new IndexedDbStore(name);
+  return makeDisposable(new IndexedDbStore(name));
 }
 
 class IndexedDbStore implements Store {

@@ -1,4 +1,5 @@
 import { rejectExtraArguments } from "../known-fields.ts";
+import { makeDisposable } from "./disposable-store.ts";
 import { requireStoreName, type Store } from "./store.ts";
 
 const memoryStores = new WeakSet<Store>();
@@ -23,8 +24,8 @@ export function isMemoryStore(store: Store): boolean {
  * await using wallet = await openWallet({ network: testnet, account: mnemonic, store: memoryStore() });
  * ```
  */
-export function memoryStore(): Store;
-export function memoryStore(...extra: unknown[]): Store {
+export function memoryStore(): Store & AsyncDisposable;
+export function memoryStore(...extra: unknown[]): Store & AsyncDisposable {
   rejectExtraArguments("memoryStore()", extra, "to persist a wallet, use fileStore or indexedDbStore");
   const records = new Map<string, Uint8Array>();
   const store: Store = {
@@ -45,5 +46,5 @@ export function memoryStore(...extra: unknown[]): Store {
     async close() {},
   };
   memoryStores.add(store);
-  return store;
+  return makeDisposable(store);
 }

@@ -37,8 +37,8 @@ export interface OpenWalletOptions {
   readonly network: Network | FogAccess | LedgerAccess;
   /**
    * The store for the wallet's synced state and payments, such as `fileStore(directory)` or `indexedDbStore(name)`. Its
-   * contents are encrypted. Use a separate store for each network, and close it yourself. It is required except on a devnet.
-   * Pass `memoryStore()` to persist nothing.
+   * contents are encrypted. Use a separate store for each network. The wallet never closes it. It is required except on a
+   * devnet. Pass `memoryStore()` to persist nothing.
    */
   readonly store?: Store;
   /**
@@ -188,7 +188,8 @@ const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
  *
  * declare const mnemonic: string; // The recovery phrase.
  *
- * await using wallet = await openWallet({ network: testnet, account: mnemonic, store: fileStore("./wallet") });
+ * await using store = fileStore("./wallet");
+ * await using wallet = await openWallet({ network: testnet, account: mnemonic, store });
  * const snapshot = await wallet.sync();
  * console.log(formatAmount(snapshot.amounts().total));
  * ```
