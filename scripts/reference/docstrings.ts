@@ -46,9 +46,15 @@ export function readVariantComment(variant: ts.Type): string {
   return comment.replace(/^\s*\* ?/gm, "").trim();
 }
 
+/** Returns a comment's text, in which each `{@link}` is replaced by its label or, if it has none, by its target as code. */
 function joinParts(parts: readonly ts.SymbolDisplayPart[] = []): string {
-  return ts
-    .displayPartsToString([...parts])
-    .replace(/\{@link ([^\s}]+)\s*\}/g, "`$1`")
+  // The compiler drops the separator between a resolved target and its label.
+  return parts
+    .map(({ kind, text }) => (kind === "linkName" ? `${text} ` : text))
+    .join("")
+    .replace(
+      /\{@link ([^\s|}]+)[\s|]*([^}]*)\}/g,
+      (_, target: string, label: string) => label.trim() || `\`${target}\``,
+    )
     .trim();
 }
