@@ -16,6 +16,7 @@ import { type Explanation, type Flows, includesKey, locateEntry, subtractFlows }
 import type { HistoryEntry } from "./entry.ts";
 import { readMemoEntries } from "./memo-entries.ts";
 import { explainOffer } from "./offer-entries.ts";
+import { joinOwnClaims } from "./own-claim.ts";
 import { joinOwnSwap } from "./own-swap.ts";
 import { explainPayment, listPayees } from "./payment-entries.ts";
 
@@ -92,7 +93,7 @@ async function joinBlock(
   };
   for (const { record } of candidates) add(explainPayment(memos, rest, record));
   const readRest = () =>
-    readMemoEntries(memos, rest).map((entry) =>
+    joinOwnClaims(context.account, rest, readMemoEntries(memos, rest)).map((entry) =>
       mayIncludeChange(context, entry) ? { ...entry, isIncomplete: true } : entry,
     );
   const unexplained = readRest();

@@ -67,12 +67,14 @@ function toEntry(flows: Flows, reading: MemoReading): HistoryEntry {
   const stated = isOwnSpend && source !== undefined ? sent : undefined;
   const change = sent === undefined ? entry.amount : -sent.amount - sent.fee;
   const isSweep = kind === "merge" || kind === "giftCancelled" || kind === "selfTransfer";
+  // A claim pays its fee from the gift, so only its memo records the fee.
+  const fee = source?.memo?.kind === "giftCodeSender" ? source.memo.fee : stated?.fee;
   const described: HistoryEntry = {
     ...locateEntry(flows, source?.txOut.publicKey ?? tokenId),
     kind,
     origin: isOwnSpend ? "otherDevice" : "thirdParty",
     amount: { value: isSweep && source ? source.amount.value : (entry.gift?.value ?? entry.amount), tokenId },
-    fee: stated && { value: stated.fee, tokenId },
+    fee: fee === undefined ? undefined : { value: fee, tokenId },
     balanceChanges: change === 0n ? [] : [{ value: change, tokenId }],
     counterparties: counterparty === undefined ? [] : [counterparty],
     payeeCount: stated?.recipients,

@@ -1,5 +1,5 @@
 import { AccountKey, burnAddress } from "@mobilecoin-ts/account";
-import { fakeFogHint } from "@mobilecoin-ts/transaction";
+import { fakeFogHint, keyImagesOf } from "@mobilecoin-ts/transaction";
 import { txSignResponseFile } from "@mobilecoin-ts/transaction/offline";
 import { beforeEach, expect, test, vi } from "vitest";
 import { parseViewKeys } from "../signing/view-keys.ts";
@@ -180,3 +180,44 @@ test.each([
     expect((await readCheckedHistory(wallet))[0]).toMatchObject({ ...entry, paymentId: "copy" });
   },
 );
+
+test("a claim is one entry with its fee, with or without the store, even if the gift is the account's own", async () => {
+  await using wallet = await walletOf(alice, ledger);
+  await using payee = await walletOf(bob, ledger);
+  await payee.gifts.claim((await wallet.gifts.create(MOB)).code);
+  await wallet.gifts.claim((await wallet.gifts.create(2n * MOB)).code);
+  for (const [original, keys, value] of [
+    [payee, bob, MOB],
+    [wallet, alice, 2n * MOB],
+  ] as const) {
+    const entries = await readCheckedHistory(original);
+    expect(entries[0]).toMatchObject({
+      kind: "giftReceived",
+      amount: { value: value - FEE },
+      fee: { value: FEE },
+    });
+    await using restored = await walletOf(keys, ledger);
+    expect(await readCheckedHistory(restored)).toMatchObject(
+      entries.map(({ id, kind, amount, fee, balanceChanges }) => ({ id, kind, amount, fee, balanceChanges })),
+    );
+  }
+});
+
+test("two accounts that claim each other's equal gifts in one block keep both entries", async () => {
+  ledger.fund(bob.defaultSubaddress, [9n * MOB]);
+  await using wallet = await walletOf(alice, ledger);
+  await using payee = await walletOf(bob, ledger);
+  const fromAlice = await wallet.gifts.create(MOB);
+  const fromBob = await payee.gifts.create(MOB);
+  ledger.fate = "forgotten";
+  await wallet.gifts.claim(fromBob.code);
+  await payee.gifts.claim(fromAlice.code);
+  const claims = [...new Set(ledger.proposed.slice(2))];
+  ledger.append(
+    claims.flatMap(({ prefix }) => prefix.outputs),
+    claims.flatMap(({ signature }) => keyImagesOf(signature)),
+  );
+  await using restored = await walletOf(alice, ledger);
+  const kinds = (await readCheckedHistory(restored)).slice(0, 2).map(({ kind }) => kind);
+  expect(kinds.sort()).toEqual(["giftClaimed", "giftReceived"]);
+});

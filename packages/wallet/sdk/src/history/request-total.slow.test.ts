@@ -153,3 +153,19 @@ test("a wallet that is restored over Fog finds the total", async () => {
     paid: [mob(3n)],
   });
 });
+
+test("lists the payments to the request's address that name no request, also after a restore", async () => {
+  await (await payer.pay({ to: shop.address, amount: MOB })).confirmed(QUICKLY);
+  await (await payer.pay({ to: other, amount: 2n * MOB })).confirmed(QUICKLY);
+  await (await payer.pay({ to: shop.paymentRequest({ amount: 4n * MOB, id: ID + 1n }).uri })).confirmed(
+    QUICKLY,
+  );
+  await using restored = await walletOf(payerKey, ledger);
+  for (const wallet of [payer, restored]) {
+    await wallet.sync();
+    expect(await wallet[INTERNALS].readRequestTotal(request)).toMatchObject({
+      paid: [],
+      byAddress: [mob(1n)],
+    });
+  }
+});

@@ -35,6 +35,14 @@ export interface RequestTotal {
   readonly hasUnknownShare: boolean;
   /** The time of the last payment in the ledger in Unix seconds, if known. */
   readonly lastPaidAt: bigint | undefined;
+  /** The payments to the request's address that name no request, oldest first. An invoice counts them, but `paid` does not. */
+  readonly byAddress: readonly AddressPayment[];
+}
+
+/** @internal A payment to one address that names no request. */
+export interface AddressPayment extends Amount {
+  /** The block's timestamp in Unix seconds, if known. */
+  readonly time: bigint | undefined;
 }
 
 interface Query {
@@ -52,7 +60,7 @@ export async function sumRequestPayments(
   context: PaymentContext,
   offerLog: OfferLog,
   query: Query,
-): Promise<RequestTotal> {
+): Promise<Omit<RequestTotal, "byAddress">> {
   const { address } = query.request;
   const pending = listPending(context, query);
   const parts: Amount[] = [];
@@ -83,10 +91,16 @@ function findRemaining({ request, total }: Query, paid: readonly Amount[]): Amou
 }
 
 /** Returns the amount paid if an output is the change of a payment to `payee` alone, and otherwise 0. */
-function readSent({ subaddressIndex, memo }: UnverifiedTxOut, payee: PublicAddress): bigint {
+function readSent(output: UnverifiedTxOut, payee: PublicAddress): bigint {
+  const sent = readSolePayee(output);
+  return sent !== undefined && equalBytes(sent.addressHash, shortAddressHash(payee)) ? sent.value : 0n;
+}
+
+/** Returns the payee and the amount if an output is the change of a payment to one payee, with a memo that cannot be forged. */
+export function readSolePayee({ subaddressIndex, memo }: UnverifiedTxOut) {
   const stated = subaddressIndex === CHANGE_SUBADDRESS ? statedPayment(memo) : undefined;
-  if (stated?.recipients !== 1 || stated.recipientHash === undefined) return 0n;
-  return equalBytes(stated.recipientHash, shortAddressHash(payee)) ? stated.amount : 0n;
+  if (stated?.recipients !== 1 || stated.recipientHash === undefined) return undefined;
+  return { addressHash: stated.recipientHash, value: stated.amount };
 }
 
 /**

@@ -1,12 +1,23 @@
-import { AccountError, type PaymentRequest, readPrintable } from "@mobilecoin-ts/account";
+import { AccountError, type PaymentRequest, readPrintable, shortAddressHash } from "@mobilecoin-ts/account";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { paymentRequestIdOf, readChangeMemo } from "../account/memo-reader.ts";
 import type { UnverifiedTxOut } from "../account/outputs/wallet-tx-out.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import { readLinkTerms } from "../payments/link-terms.ts";
 import type { OfferLog } from "../swaps/offer-log.ts";
-import { type RequestTotal, sumRequestPayments } from "./request-total.ts";
+import {
+  type AddressPayment,
+  type RequestTotal,
+  readSolePayee,
+  sumRequestPayments,
+} from "./request-total.ts";
 
-type OutputsByRequest = ReadonlyMap<bigint, readonly UnverifiedTxOut[]>;
+interface PaymentIndex {
+  /** The outputs whose memos have a request id, by that id. */
+  readonly byRequest: ReadonlyMap<bigint, readonly UnverifiedTxOut[]>;
+  /** The payments without a request id, by the payee's address hash in hex. */
+  readonly byAddress: ReadonlyMap<string, readonly AddressPayment[]>;
+}
 
 /** Reads the totals that an account has paid to requests. */
 export class RequestTotals {
@@ -14,7 +25,7 @@ export class RequestTotals {
   readonly #offerLog: OfferLog;
   readonly #readOutputs: () => AsyncIterable<UnverifiedTxOut>;
   /** All requests share one read of the history until the account's outputs change. */
-  #index: { readonly revision: number; readonly outputs: Promise<OutputsByRequest> } | undefined;
+  #index: { readonly revision: number; readonly outputs: Promise<PaymentIndex> } | undefined;
 
   constructor(
     context: PaymentContext,
@@ -30,15 +41,19 @@ export class RequestTotals {
   async read(code: string, exceptKey: string | undefined): Promise<RequestTotal | undefined> {
     const request = decodeRequest(code);
     if (request === undefined || request.paymentId === 0n) return undefined;
-    const outputs = (await this.#loadIndex()).get(request.paymentId) ?? [];
+    const { byRequest, byAddress } = await this.#loadIndex();
+    const outputs = byRequest.get(request.paymentId) ?? [];
     const { total } = readLinkTerms(code);
-    return sumRequestPayments(this.#context, this.#offerLog, { request, total, outputs, exceptKey });
+    return {
+      ...(await sumRequestPayments(this.#context, this.#offerLog, { request, total, outputs, exceptKey })),
+      byAddress: byAddress.get(bytesToHex(shortAddressHash(request.address))) ?? [],
+    };
   }
 
-  #loadIndex(): Promise<OutputsByRequest> {
+  #loadIndex(): Promise<PaymentIndex> {
     const { revision } = this.#context.source.outputs;
     if (this.#index?.revision === revision) return this.#index.outputs;
-    const outputs = groupByRequest(this.#readOutputs()).catch((error: unknown) => {
+    const outputs = indexPayments(this.#readOutputs()).catch((error: unknown) => {
       this.#index = undefined;
       throw error;
     });
@@ -47,16 +62,27 @@ export class RequestTotals {
   }
 }
 
-async function groupByRequest(outputs: AsyncIterable<UnverifiedTxOut>): Promise<OutputsByRequest> {
-  const groups = new Map<bigint, UnverifiedTxOut[]>();
+async function indexPayments(outputs: AsyncIterable<UnverifiedTxOut>): Promise<PaymentIndex> {
+  const byRequest = new Map<bigint, UnverifiedTxOut[]>();
+  const byAddress = new Map<string, AddressPayment[]>();
   for await (const output of outputs) {
     const { paymentRequestId } = paymentRequestIdOf(readChangeMemo(output));
-    if (paymentRequestId === undefined) continue;
-    const group = groups.get(paymentRequestId) ?? [];
-    group.push(output);
-    groups.set(paymentRequestId, group);
+    if (paymentRequestId !== undefined) {
+      append(byRequest, paymentRequestId, output);
+      continue;
+    }
+    const sent = readSolePayee(output);
+    if (sent === undefined) continue;
+    const payment = { value: sent.value, tokenId: output.amount.tokenId, time: output.receivedAt };
+    append(byAddress, bytesToHex(sent.addressHash), payment);
   }
-  return groups;
+  return { byRequest, byAddress };
+}
+
+function append<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
+  const group = groups.get(key) ?? [];
+  group.push(item);
+  groups.set(key, group);
 }
 
 function decodeRequest(code: unknown): PaymentRequest | undefined {
