@@ -152,9 +152,7 @@ test.skipIf(chromiumPath === undefined)(
     const half = await readRequest("1.25");
     for (const link of [half.link, original.link]) {
       await ann.open(link);
-      await ann.expectWarning(
-        /for this request You sent 1.25 MOB in total.* at most 1.25 MOB is still unpaid/,
-      );
+      await ann.expectWarning(/for this request You sent 1.25 MOB in total.* open the checkout page/);
     }
     await ann.paste(half.code);
     await ann.expectWarning(/for this request You sent 1.25 MOB in total\. (Your last|Continue)/);
@@ -164,9 +162,9 @@ test.skipIf(chromiumPath === undefined)(
     await bob.sendPart("1");
     const rest = await readRequest("0.25");
     await bob.open(rest.link);
-    await bob.expectWarning(/You sent 1 MOB in total.* at most 0.25 MOB is still unpaid/);
+    await bob.expectWarning(/You sent 1 MOB in total.* open the checkout page/);
     await ann.paste(rest.uri);
-    await ann.expectWarning(/You sent 1.25 MOB in total.* at most 0.25 MOB is still unpaid/);
+    await ann.expectWarning(/You sent 1.25 MOB in total.* open the checkout page/);
     await ann.send();
     await checkout.getByRole("heading", { name: "Paid", exact: true }).waitFor();
 
@@ -181,7 +179,7 @@ test.skipIf(chromiumPath === undefined)(
     await bob.expectWarning(/This request has expired/);
 
     await ann.open(original.link);
-    await ann.expectWarning(/You sent 1.5 MOB in total.* at most 1 MOB is still unpaid/);
+    await ann.expectWarning(/You sent 1.5 MOB in total.* open the checkout page.* Return to /);
     await ann.send();
     await checkout.locator("dt:text-is('Overpaid by') + dd", { hasText: "2.5 MOB" }).waitFor();
     await ann.open(original.link);

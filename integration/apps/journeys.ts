@@ -119,7 +119,7 @@ function defineJourneys({ name, needs, start }: EngineChoice, serve: () => Promi
     await carol.create();
     await carol.screen.click(byRole("button", gifts.claimGift));
     await carol.waitForStatus("confirmed");
-    await expectHome(carol, "4.9996", [`${giftReceived} +4.9996`]);
+    await expectHome(carol, "4.9996", [`${giftReceived} +5`]);
     await expectHome(alice, "82.4992", afterClaim);
   });
 

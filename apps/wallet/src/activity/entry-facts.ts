@@ -23,6 +23,7 @@ export function splitByToken(entry: HistoryEntry): readonly HistoryEntry[] {
       tokenId,
       amount: value < 0n ? -value : value,
       change: value,
+      fee: 0n,
       positions: entry.positions.slice(1),
     },
   ];

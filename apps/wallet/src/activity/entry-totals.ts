@@ -20,14 +20,9 @@ export function totalsOf(entries: readonly HistoryEntry[]): readonly EntryTotals
     totals.set(tokenId, sums);
     if (change > 0n) sums.received += change;
     else sums.sent -= change;
-    sums.fees += feeOf(entry);
+    sums.fees += entry.fee;
   }
   return [...totals]
     .map(([tokenId, sums]) => ({ tokenId, ...sums }))
     .sort((a, b) => (a.tokenId < b.tokenId ? -1 : 1));
-}
-
-/** Returns the network fee that the account paid for an entry. */
-export function feeOf(entry: HistoryEntry): bigint {
-  return entry.kind === "sent" ? entry.fee : 0n;
 }

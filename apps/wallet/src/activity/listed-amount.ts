@@ -1,6 +1,5 @@
 import type { Sign } from "@mobilecoin-ts/ui/format";
 import type { HistoryEntry } from "../session/session.ts";
-import { feeOf } from "./entry-totals.ts";
 
 /**
  * Returns the amount to list for an entry: its effect on the balance without the fee, or the fee if nothing else moved.
@@ -8,5 +7,5 @@ import { feeOf } from "./entry-totals.ts";
  */
 export function listedAmount(entry: HistoryEntry): { readonly value: bigint; readonly sign: Sign } {
   if (entry.category === "giftClaimed") return { value: entry.amount, sign: "none" };
-  return { value: entry.change === 0n ? -feeOf(entry) : entry.change, sign: "always" };
+  return { value: entry.change === 0n ? -entry.fee : entry.change, sign: "always" };
 }

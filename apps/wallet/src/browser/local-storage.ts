@@ -11,7 +11,7 @@ export const STORAGE_KEYS = {
   servers: "mobilecoin-wallet servers",
   /** The exchange rate source. */
   rates: "mobilecoin-wallet rates",
-  /** The most recently selected account. */
+  /** The most recently selected account. Each tab also has its own value in `sessionStorage`. */
   account: "mobilecoin-wallet account",
   /** Whether the user has turned on system notifications in this browser. */
   notifications: "mobilecoin-wallet notifications",
@@ -49,4 +49,5 @@ export function restoreLocalStorage(values: LocalValues): void {
 export function clearLocalStorage(): void {
   const markers = Object.keys(localStorage).filter((name) => name.startsWith(CONFIRMED_PREFIX));
   for (const name of [...Object.values(STORAGE_KEYS), ...markers]) localStorage.removeItem(name);
+  globalThis.sessionStorage?.removeItem(STORAGE_KEYS.account);
 }

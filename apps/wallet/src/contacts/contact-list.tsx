@@ -4,7 +4,7 @@ import { timeOf } from "../activity/entry-facts.ts";
 import { useMaskableAmount } from "../masking/hidden-amounts.ts";
 import { wordsOf } from "../recipients/payee.ts";
 import { type Contact, type HistoryEntry, tokenOf, useSession, useWholeHistory } from "../session/index.ts";
-import { lastEntries } from "./last-entries.ts";
+import { lastEntries, summarizeEntry } from "./last-entries.ts";
 import { messages } from "./messages.ts";
 
 export interface ContactListProps {
@@ -54,11 +54,10 @@ function LastPayment({ entry }: { readonly entry: HistoryEntry | undefined }) {
   const amount = useMaskableAmount();
   if (entry === undefined) return <>{messages.noPayments}</>;
   const token = tokenOf(network, entry.tokenId);
-  const value = amount(entry.amount, token);
   const time = timeOf(entry);
   return (
     <>
-      {entry.kind === "received" ? messages.lastReceived(value) : messages.lastSent(value)}
+      {summarizeEntry(entry, (value, sign) => amount(value, token, sign))}
       {time !== undefined && (
         <>
           {" · "}

@@ -12,6 +12,7 @@ export const messages = defineMessages("errors", {
       "Another wallet was created in this browser, so nothing was changed. Open the wallet in a new tab to unlock it.",
     Locked: "The wallet is locked. Unlock it and try again.",
     AccountExists: "This account is already in your wallet.",
+    NameTaken: "Another account already has this name. Choose a different one.",
     AccountsChanged:
       "An account was added in another tab, so nothing was changed. Save its recovery phrase or download a new backup, then go back and start again.",
     UnknownAccount: "This account has been removed.",

@@ -2,8 +2,8 @@ import { Button, Link, LinkButton, Notice, Sheet, toast, When } from "@mobilecoi
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { timeOf } from "../activity/entry-facts.ts";
+import { labelEntry } from "../activity/entry-title.ts";
 import { listedAmount } from "../activity/listed-amount.ts";
-import { messages as activityMessages } from "../activity/messages.ts";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { readDeviceStatus } from "../session/device-status.ts";
 import { type AccountView, type HistoryEntry, tokenOf, useAccount, useSession } from "../session/index.ts";
@@ -122,7 +122,13 @@ function OtherDeviceEntry({ entry }: { readonly entry: HistoryEntry }) {
   return (
     <li>
       <Link to={`/history/${encodeURIComponent(entry.id)}`}>
-        {timestamp === undefined ? activityMessages.categories[entry.category] : <When time={timestamp} />}
+        {labelEntry(entry)}
+        {timestamp !== undefined && (
+          <>
+            {" · "}
+            <When time={timestamp} />
+          </>
+        )}
       </Link>
       <MaskableMoney {...listedAmount(entry)} token={tokenOf(network, entry.tokenId)} />
     </li>

@@ -1,9 +1,10 @@
-import { Button, Field, Page } from "@mobilecoin-ts/ui";
+import { Button, Facts, Field, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { isRedemption } from "../codes/redemption.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { FiatValue } from "../prices/fiat-value.tsx";
 import { findRequiredToken, isRequestedAmount } from "../recipients/payee.ts";
+import { useAccountFact } from "../spend/account-fact.tsx";
 import { AmountAction } from "./amount/amount-field.tsx";
 import { SpendAmountField } from "./amount/spend-amount-field.tsx";
 import { useAmountForm } from "./amount/use-amount-form.ts";
@@ -28,6 +29,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   const { payee, note, redemption, returnUrl } = draft;
   const form = useAmountForm("payment", draft, onChange, findRequiredToken(payee));
   const { amount, error, token } = form;
+  const account = useAccountFact();
   const isReady = amount !== undefined && error === undefined && isRedemption(redemption);
   const [isFixed, setFixed] = useState(
     !draft.isMax && !draft.fiat && isRequestedAmount(payee, amount, token.id),
@@ -35,9 +37,10 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   return (
     <Page title={payee.isBurn ? messages.burn : messages.send} back="/pay">
       <PayeeHead payee={payee} />
+      {account && <Facts facts={[account]} />}
       <ExpiryWarning payee={payee} />
       <PayeeNotices payee={payee} returnUrl={returnUrl} />
-      <RepeatWarning payee={payee} />
+      <RepeatWarning payee={payee} returnUrl={returnUrl} />
       <form
         class="stack"
         onSubmit={(event) => {

@@ -32,6 +32,7 @@ export const messages = defineMessages("pay", {
   },
 
   newRecipient: "New recipient",
+  unsavedAddress: "Unsaved address",
   ownAccount: "Your account",
   burnAddress: "Burn address",
   address: "Address",
@@ -52,13 +53,17 @@ export const messages = defineMessages("pay", {
   requestSite: (host: string) => `Their return link: ${host}`,
   requestUnverified: "These details come from the requester. The wallet can’t verify them.",
   alreadyPaid: "You already sent a payment for this request",
-  alreadyPaidAdvice: "Continue only if you want to send another payment, such as a remaining amount.",
+  alreadyPaidAddress: "You already sent a payment to this address",
+  alreadyPaidAdvice: "Continue only if you want to send another payment.",
+  invoiceAdvice: "Before you pay again, open the checkout page to see the invoice’s current status.",
   paidInFull: "You already paid this request in full",
   paidInFullAdvice: "Continue only if you want to pay it again.",
   sentInTotal: (amount: string) => `You sent ${amount} in total.`,
   sentInBatch:
     "A payment to several recipients included this request, but its share isn’t known on this device.",
-  stillUnpaid: (amount: string) => `According to the link, at most ${amount} is still unpaid.`,
+  sentByAddress: (amount: string) =>
+    `You sent ${amount} directly to the address, which may count toward this request.`,
+  includesAccounts: (names: string) => `This includes payments from your other accounts: ${names}.`,
   lastPaidOn: (day: string) => `Your last payment was on ${day}.`,
   expired: "This request has expired",
   expiredAdvice: (time: string) =>

@@ -1,9 +1,10 @@
 import { Button, Code, Field, Icon, Initial, Seal, toast, Verbatim } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { messages as transferMessages } from "../errors/transfers/messages.ts";
+import { isNewRecipient } from "../payments/recent-payments.ts";
 import type { Payee } from "../recipients/payee.ts";
 import { listTestRecipients } from "../recipients/test-recipient.ts";
-import { useAccount, useSession } from "../session/index.ts";
+import { useAccount, useOpenAccounts, useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
 import { useOtherAccounts } from "./own-accounts.ts";
 import "./payee-head.css";
@@ -18,6 +19,8 @@ export function PayeeHead({ payee }: { readonly payee: Payee }) {
   const testRecipient = listTestRecipients(network).find(({ code }) => code === payee.address);
   const known = account ?? contact ?? testRecipient;
   const canSave = known === undefined && !payee.isBurn;
+  const isNew = useOpenAccounts().every(({ view }) => isNewRecipient(view.value, payee.addressHash));
+  const unnamed = isNew ? messages.newRecipient : messages.unsavedAddress;
   return (
     <div class="payee">
       {known === undefined ? (
@@ -32,7 +35,7 @@ export function PayeeHead({ payee }: { readonly payee: Payee }) {
           {payee.isBurn ? (
             messages.burnAddress
           ) : known === undefined ? (
-            messages.newRecipient
+            unnamed
           ) : (
             <Verbatim>{known.name}</Verbatim>
           )}

@@ -1,26 +1,29 @@
-import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
+import { INTERNALS, readLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
 import { Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { useHiddenAmounts } from "../masking/hidden-amounts.ts";
 import { InProgressNotice, type InProgressNoticeProps } from "../payments/in-progress-notice.tsx";
 import type { Payee } from "../recipients/payee.ts";
-import { tokenOf, useAccount, useSession } from "../session/index.ts";
-import { describeEarlierPayments } from "./earlier-payment.ts";
+import { tokenOf, useAccount, useOpenAccounts, useSession } from "../session/index.ts";
+import { type AccountTotal, describeEarlierPayments } from "./earlier-payment.ts";
+import type { Draft } from "./pay-flow.ts";
+import { ReturnLink } from "./return-link/return-link.tsx";
 
-/** Warns if a payment request has already been paid, or if a payment to the same recipient is in progress or recent. */
-export function RepeatWarning({
-  payee,
-  order,
-}: Pick<InProgressNoticeProps, "order"> & { readonly payee: Payee }) {
+type RepeatWarningProps = Pick<InProgressNoticeProps, "order"> & Pick<Draft, "payee" | "returnUrl">;
+
+/** Warns if any account has already paid a request, or if a payment to the same recipient is in progress or recent. */
+export function RepeatWarning({ payee, order, returnUrl }: RepeatWarningProps) {
   const { network } = useSession();
-  const { areHidden } = useHiddenAmounts();
-  const total = useRequestTotal(payee);
-  const warning = total && describeEarlierPayments(total, (tokenId) => tokenOf(network, tokenId), areHidden);
+  const warning = describeEarlierPayments(useRequestTotals(payee), {
+    findToken: (tokenId) => tokenOf(network, tokenId),
+    isInvoice: readLinkTerms(payee.code).total !== undefined,
+    areAmountsHidden: useHiddenAmounts().areHidden,
+    now: Date.now(),
+  });
   return (
     <>
       {warning !== undefined && (
-        <Notice tone="warning" title={warning.title}>
+        <Notice tone="warning" title={warning.title} action={returnUrl && <ReturnLink url={returnUrl} />}>
           {warning.text}
         </Notice>
       )}
@@ -29,23 +32,26 @@ export function RepeatWarning({
   );
 }
 
-/** Returns the total that the account has paid to a payee's request, or undefined while it loads or if there is no id. */
-function useRequestTotal({ code, asked }: Payee): RequestTotal | undefined {
-  const { wallet, view } = useAccount();
-  const { balances, asOf } = view.value;
-  const [total, setTotal] = useState<RequestTotal>();
-  useEffect(() => setTotal(undefined), [wallet, code]);
+/** Returns each account's payments to a payee's request as soon as they are read. A request without an id has none. */
+function useRequestTotals({ code, asked }: Payee): readonly AccountTotal[] {
+  const current = useAccount();
+  const accounts = useOpenAccounts();
+  const [totals, setTotals] = useState<ReadonlyMap<string, AccountTotal | undefined>>(new Map());
+  const syncs = accounts
+    .map(({ id, view }) => [id, view.value.blockIndex, view.value.asOf?.getTime()])
+    .join();
   useEffect(() => {
     if (asked?.id === undefined) return;
-    let isCurrent = true;
-    wallet[INTERNALS].readRequestTotal(code).then(
-      (read) => isCurrent && setTotal(read),
-      // The last total stays, and the next sync repeats the read.
-      () => {},
-    );
-    return () => {
-      isCurrent = false;
-    };
-  }, [wallet, code, balances, asOf]);
-  return total;
+    for (const { id, wallet } of accounts) {
+      wallet[INTERNALS].readRequestTotal(code).then(
+        (read) => setTotals((known) => new Map(known).set(`${id} ${code}`, read)),
+        // The last total stays, and the next sync repeats the read.
+        () => {},
+      );
+    }
+  }, [code, syncs]);
+  return accounts.flatMap(({ id, name }) => {
+    const total = totals.get(`${id} ${code}`);
+    return total === undefined ? [] : { ...total, otherAccount: id === current.id ? undefined : name };
+  });
 }

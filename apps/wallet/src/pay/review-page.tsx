@@ -57,6 +57,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
       {state.is !== "sending" && (
         <RepeatWarning
           payee={order.payee}
+          returnUrl={order.returnUrl}
           order={{ id: order.id, value: order.amount, tokenId: order.tokenId }}
         />
       )}
@@ -73,7 +74,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
         ]}
       />
       {state.is !== "sending" && <UnverifiedFunds />}
-      <SyncNotice />
+      <SyncNotice failure={state.is === "failed" ? state.reason : undefined} />
       <PrivacySection action={isBurn ? "burn" : "pay"} fogHost={order.payee.fogHost} />
       <div class="sticky-action stack stack-close">
         {isLedgerDevice && <DevicePrompt />}

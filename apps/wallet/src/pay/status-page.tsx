@@ -10,6 +10,7 @@ import { isDismissible } from "../session/payment-journal.ts";
 import { amountsOf } from "../session/payments/amounts.ts";
 import type { SpendIntent } from "../session/payments/spend-intents.ts";
 import { useUnjournaled } from "../session/payments/use-intents.ts";
+import { useAccountFact } from "../spend/account-fact.tsx";
 import { PayeeHead } from "./payee-head.tsx";
 import { ReturnLink } from "./return-link/return-link.tsx";
 import "./status-page.css";
@@ -43,6 +44,7 @@ export function StatusPage({ id, returnUrl }: StatusPageProps) {
 function StoppedPayment({ intent }: { readonly intent: SpendIntent }) {
   const { network } = useSession();
   const payee = usePayee(intent);
+  const account = useAccountFact();
   const { amount, tokenId } = intent;
   return (
     <>
@@ -50,6 +52,7 @@ function StoppedPayment({ intent }: { readonly intent: SpendIntent }) {
         <div class="status-page">
           <MaskableMoney value={amount} token={tokenOf(network, tokenId)} size="balance" />
           {payee !== undefined && <PayeeHead payee={payee} />}
+          {account && <Facts facts={[account]} />}
         </div>
       )}
       <IntentStatus intent={intent} onDismiss={() => go("/", { replace: true })} />
@@ -78,6 +81,7 @@ function PaymentDetails({
   };
   const { amount, received } = amountsOf(payment);
   const cancellation = useCancellation(payment);
+  const account = useAccountFact();
   // In these states, the page is the review from which the user sends the payment.
   const Amount = status.state === "prepared" || status.state === "refused" ? Money : MaskableMoney;
   const money = (value: bigint, tokenId: bigint) => (
@@ -90,6 +94,7 @@ function PaymentDetails({
         {payee !== undefined && <PayeeHead payee={payee} />}
         <Facts
           facts={[
+            account,
             received && { name: messages.youReceive, value: money(received.value, received.tokenId) },
             fee === undefined || status.state === "void" || payment.isCancelled
               ? undefined

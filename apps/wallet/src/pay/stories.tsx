@@ -101,6 +101,7 @@ const withPaidRequest = (value: bigint, total?: bigint): SampleSessionOptions =>
     readRequestTotal: async () => ({
       paid: [{ value, tokenId: 0n }],
       pending: [],
+      byAddress: [],
       remaining: total === undefined ? undefined : { value: total - value, tokenId: 0n },
       hasUnknownShare: false,
       lastPaidAt: BigInt(SAMPLE_NOW.getTime()) / 1000n,

@@ -1,11 +1,12 @@
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { LinkButton, Notice } from "@mobilecoin-ts/ui";
 import { useMaskableAmount } from "../masking/hidden-amounts.ts";
-import { type PagePayment, tokenOf, useAccount, useSession } from "../session/index.ts";
+import { type PagePayment, tokenOf, useOpenAccounts, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
 import type { SpendIntent } from "../session/payments/spend-intents.ts";
 import { statusPath } from "../session/payments/status-path.ts";
 import { useUnjournaled } from "../session/payments/use-intents.ts";
+import type { OpenAccount } from "../session/session.ts";
 import { messages } from "./messages.ts";
 import { isRepeatedInHistory, listRepeated } from "./recent-payments.ts";
 import { usePayee } from "./use-payee.ts";
@@ -17,34 +18,53 @@ export interface InProgressNoticeProps {
   readonly order?: (Amount & { readonly id?: string }) | undefined;
 }
 
-/** Warns about the open and just confirmed payments to a recipient, so that the user does not pay twice. */
-export function InProgressNotice({ addressHash, order }: InProgressNoticeProps) {
-  const { network } = useSession();
+/** Warns about every account's open and just confirmed payments to a recipient, so that the user does not pay twice. */
+export function InProgressNotice(props: InProgressNoticeProps) {
+  return (
+    <>
+      {useOpenAccounts().map((account) => (
+        <AccountPayments key={account.id} {...props} account={account} />
+      ))}
+    </>
+  );
+}
+
+function AccountPayments({
+  account,
+  addressHash,
+  order,
+}: InProgressNoticeProps & { readonly account: OpenAccount }) {
+  const { network, account: current } = useSession();
   const amount = useMaskableAmount();
-  const view = useAccount().view.value;
+  const view = account.view.value;
+  const source = account.id === current.value.id ? "" : ` ${messages.fromAccount(account.name)}`;
   const earlier = new Set([
-    ...useUnjournaled().filter(({ id, isRunning }) => isRunning && id !== order?.id),
+    ...useUnjournaled(account).filter(({ id, isRunning }) => isRunning && id !== order?.id),
     ...view.outbox.filter((payment) => !isDismissible(payment)),
     ...listRepeated(view, order, Date.now()),
   ]);
   return (
     <>
       {[...earlier].map((payment) => (
-        <EarlierPayment key={payment.id} payment={payment} addressHash={addressHash} />
+        <EarlierPayment key={payment.id} payment={payment} addressHash={addressHash} source={source} />
       ))}
       {order !== undefined && isRepeatedInHistory(view, addressHash, order, Date.now()) && (
         <Notice tone="lagging" title={messages.justPaid}>
           {messages.justPaidText(amount(order.value, tokenOf(network, order.tokenId)))}
+          {source}
         </Notice>
       )}
     </>
   );
 }
 
-function EarlierPayment({
-  payment,
-  addressHash,
-}: InProgressNoticeProps & { readonly payment: PagePayment | SpendIntent }) {
+interface EarlierPaymentProps extends InProgressNoticeProps {
+  readonly payment: PagePayment | SpendIntent;
+  /** The sentence that names the payment's account. It is empty for the current account. */
+  readonly source: string;
+}
+
+function EarlierPayment({ payment, addressHash, source }: EarlierPaymentProps) {
   const { network } = useSession();
   const amount = useMaskableAmount();
   if (usePayee(payment)?.addressHash !== addressHash) return null;
@@ -58,6 +78,7 @@ function EarlierPayment({
       action={state && <LinkButton to={statusPath(payment.id)}>{messages.viewPayment}</LinkButton>}
     >
       {state === "paid" ? messages.justPaidText(value) : messages.earlierPaymentText(value)}
+      {source}
     </Notice>
   );
 }

@@ -34,6 +34,15 @@ export function isRepeatedInHistory(
   return listRepeatedEntries(entries, listRepeated(view, order, now), { order, now }).length > 0;
 }
 
+/** Returns whether a view shows that its account has never paid an address. An incomplete view cannot show that. */
+export function isNewRecipient(view: AccountView, addressHash: string): boolean {
+  if (view.historyState !== "complete" || view.outbox.length + listUnsynced(view).length > 0) return false;
+  return !view.history.some(
+    ({ kind, counterparty }) =>
+      kind === "sent" && counterparty !== undefined && bytesToHex(counterparty.addressHash) === addressHash,
+  );
+}
+
 function findSyncedBlock({ blockIndex, syncStatus }: AccountView): bigint | undefined {
   // A long scan can be behind every payment that the account has made.
   return "blocks" in syncStatus ? undefined : blockIndex;

@@ -18,3 +18,13 @@ export function useSession(): Session {
 export function useAccount(): OpenAccount {
   return useSession().account.value;
 }
+
+/** Returns the current account, followed by the other open accounts. All have their current names. */
+export function useOpenAccounts(): readonly OpenAccount[] {
+  const { account, accounts, openAccounts } = useSession();
+  const others = accounts.value.flatMap(({ id, name }) => {
+    const open = openAccounts.value.get(id);
+    return open === undefined || id === account.value.id ? [] : { ...open, name };
+  });
+  return [account.value, ...others];
+}

@@ -13,7 +13,7 @@ export interface Device {
    * unsubscribe function.
    */
   readonly onLeave: (listener: () => void) => () => void;
-  /** The id of the most recently selected account. */
+  /** The id of this tab's account, which survives a reload. A new tab gets the account that any tab selected last. */
   lastAccount: string | undefined;
 }
 
@@ -38,10 +38,27 @@ export const thisDevice: Device = {
     return () => document.removeEventListener("visibilitychange", onHidden);
   },
   get lastAccount() {
-    return localStorage.getItem(STORAGE_KEYS.account) ?? undefined;
+    return (
+      withStorage(
+        () => sessionStorage.getItem(STORAGE_KEYS.account) ?? localStorage.getItem(STORAGE_KEYS.account),
+      ) ?? undefined
+    );
   },
   set lastAccount(id) {
-    if (id === undefined) localStorage.removeItem(STORAGE_KEYS.account);
-    else localStorage.setItem(STORAGE_KEYS.account, id);
+    withStorage(() => {
+      for (const storage of [sessionStorage, localStorage]) {
+        if (id === undefined) storage.removeItem(STORAGE_KEYS.account);
+        else storage.setItem(STORAGE_KEYS.account, id);
+      }
+    });
   },
 };
+
+function withStorage<T>(access: () => T): T | undefined {
+  try {
+    return access();
+  } catch {
+    // Full or blocked storage must not prevent unlocking. The next session then starts with another account.
+    return undefined;
+  }
+}

@@ -63,6 +63,7 @@ export function describeHistory(
       counterparty,
       person,
       change,
+      fee,
       proceeds: entry.balanceChanges.find(({ tokenId }) => tokenId !== entry.amount.tokenId),
       tokenId: entry.amount.tokenId,
       amount: entry.amount.value,
@@ -74,7 +75,7 @@ export function describeHistory(
       name: own?.name ?? person?.name ?? (hash && labels.notes.get(noteOfAddress(hash))),
       ...findNote(entry, positions, labels),
       ...(paymentRequestId === undefined ? {} : { paymentRequestId }),
-      ...(isIncoming ? { kind: "received" } : { kind: "sent", fee, recipients: payeeCount }),
+      ...(isIncoming ? { kind: "received" } : { kind: "sent", recipients: payeeCount }),
     };
   };
   return [...Map.groupBy(entries, ({ blockIndex }) => blockIndex).values()].flatMap((reported) => {
@@ -91,7 +92,7 @@ export function describeHistory(
 export function measureEffect(entry: LedgerEntry): { readonly change: bigint; readonly fee: bigint } {
   const { kind, amount, balanceChanges, isIncomplete } = entry;
   const net = balanceChanges.find(({ tokenId }) => tokenId === amount.tokenId)?.value ?? 0n;
-  // The fee of a swap or a claim is already deducted from the amount received.
+  // The fee of a swap is already deducted from the amount received, and only the taker's device knows it.
   if (isIncomplete || kind === "swap") return { change: net, fee: 0n };
   const fee = entry.fee?.value ?? 0n;
   // A gift leaves the SDK's balance when it is claimed, but the displayed balance when it is created.
@@ -99,7 +100,6 @@ export function measureEffect(entry: LedgerEntry): { readonly change: bigint; re
     case "giftFunded":
       return { change: -amount.value, fee };
     case "giftReceived":
-      return { change: amount.value, fee: 0n };
     case "giftCancelled":
       return { change: amount.value + fee, fee };
     case "giftClaimed":

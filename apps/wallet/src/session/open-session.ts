@@ -156,6 +156,7 @@ export async function openSession({
     const wasOpen = openAccounts.byId.value.has(account.id);
     const tracker = await openAccounts.open(account);
     selectedId = account.id;
+    device.lastAccount = account.id;
     wallet = tracker.account.wallet;
     if (wasOpen) tracker.wake();
     return { ...tracker.account, ...account };
@@ -204,7 +205,6 @@ export async function openSession({
       if (next === undefined) return;
       if (id === account.value.id && !needsRescan(account.value, next)) return;
       account.value = await select(next);
-      device.lastAccount = id;
     });
 
   const rate = followRate({ settings, disclosures, device });
@@ -250,6 +250,10 @@ export async function openSession({
   scheduleWatching();
   return {
     openAccounts: openAccounts.byId,
+    openAll: async () => {
+      await watchAll();
+      return [...openAccounts.byId.value.values()];
+    },
     resync,
     ...{ vault, network, accounts, refreshAccounts, account, chooseAccount },
     ...{ people, notes, settings, disclosures, enclaves: enclaves.checks, rate: rate.value },

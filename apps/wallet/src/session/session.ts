@@ -26,6 +26,8 @@ export interface Session {
   readonly account: ReadonlySignal<OpenAccount>;
   /** The accounts that are being synced, by id. Unselected accounts open in the background. For names, use `accounts`. */
   readonly openAccounts: ReadonlySignal<ReadonlyMap<string, OpenAccount>>;
+  /** Opens the accounts that are not open yet, and returns all that could be opened. */
+  readonly openAll: () => Promise<readonly OpenAccount[]>;
   readonly chooseAccount: (id: string) => Promise<void>;
   /** Syncs an account from the start after its chain was replaced or reverted. Throws the vault's and the store's errors. */
   readonly resync: (id: string) => Promise<void>;
@@ -186,6 +188,8 @@ export type HistoryEntry = {
   readonly category: EntryCategory;
   /** The signed effect on the displayed balance, excluding the fee. A gift leaves the balance when it is created. */
   readonly change: bigint;
+  /** The network fee that the account paid, or that a claim deducted from its gift. It is 0 if it is unknown. */
+  readonly fee: bigint;
   /** The contact, identified by a signed memo or by the address that was paid. */
   readonly person: Contact | undefined;
   /** The user's name for the counterparty. Without a `person`, it rests on an unverified claim in the memo. */
@@ -202,7 +206,7 @@ export type HistoryEntry = {
   readonly paymentId: string | undefined;
 } & (
   | { readonly kind: "received"; readonly subaddressIndex?: bigint | undefined }
-  | { readonly kind: "sent"; readonly fee: bigint; readonly recipients: number }
+  | { readonly kind: "sent"; readonly recipients: number }
 );
 
 export interface Contacts {

@@ -22,7 +22,7 @@ export const messages = defineMessages("settings", {
   accountsDetail: "Recovery phrase, password and backups",
   lockDetail: "Passkey, auto-lock and large payments",
   devicesSeen: (count: number) =>
-    count === 1 ? "1 payment was sent from another device" : `${count} payments were sent from other devices`,
+    count === 1 ? "1 transaction from another device" : `${count} transactions from other devices`,
   devicesNone: "No payments from other devices detected",
   signingDetail: "Keep your keys on an offline device",
   verification: {

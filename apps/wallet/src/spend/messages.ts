@@ -5,6 +5,7 @@ export const messages = defineMessages("spend", {
   total: "Total",
   youReceive: "You receive",
   remaining: "Remaining balance",
+  account: "Account",
   sending: "Sending…",
   cannotPrepare: "Couldn’t prepare this payment",
   tryAgain: "Try again",

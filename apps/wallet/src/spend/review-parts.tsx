@@ -2,6 +2,7 @@ import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { Button, type Fact, Facts, HoldButton, Money, Notice } from "@mobilecoin-ts/ui";
 import { messages as transferMessages } from "../errors/transfers/messages.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { useAccountFact } from "./account-fact.tsx";
 import { messages } from "./messages.ts";
 import { usePasswordGate } from "./password-gate.tsx";
 import type { ShownReview } from "./use-spend-review.ts";
@@ -21,6 +22,7 @@ export interface ReviewFactsProps {
 export function ReviewFacts({ review: { state }, pays, receives, facts = [], failed }: ReviewFactsProps) {
   const { network, settings } = useSession();
   const { balances } = useAccount().view.value;
+  const account = useAccountFact();
   if (state.is === "failed" || state.is === "inPieces") {
     return (
       <Notice tone="failed" title={failed ?? messages.cannotPrepare}>
@@ -37,6 +39,7 @@ export function ReviewFacts({ review: { state }, pays, receives, facts = [], fai
   return (
     <Facts
       facts={[
+        account,
         { name: messages.fee, value: money((fee) => fee) },
         pays && { name: messages.total, value: <strong>{money((fee) => pays.value + fee)}</strong> },
         pays &&

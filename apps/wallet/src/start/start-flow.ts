@@ -1,4 +1,5 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
+import { findFreeName } from "../vault/account-names.ts";
 import { VaultError } from "../vault/error.ts";
 import type { VaultIdentity } from "../vault/identity.ts";
 import type { AccountSource, Passkey, Vault } from "../vault/vault.ts";
@@ -154,7 +155,8 @@ export class StartFlow {
   async addAccount(source: string | AccountSource = {}): Promise<void> {
     const { vault, accountName } = this.#options;
     await vault.addAccount({
-      name: accountName(),
+      // Another tab may have added an account with the default name.
+      name: findFreeName(accountName(), await vault.accounts()),
       ...toSource(source),
     });
     await this.#finish();

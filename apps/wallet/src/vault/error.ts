@@ -17,6 +17,8 @@ export interface VaultErrorData {
   readonly Locked: ErrorData;
   /** The vault already contains this account. `account` is its id. */
   readonly AccountExists: { readonly account: string };
+  /** Another account has this name, or one that looks the same. */
+  readonly NameTaken: ErrorData;
   /** Another tab added an account after the user was warned that the vault would be erased. */
   readonly AccountsChanged: ErrorData;
   /** No account has this id. Another tab may have removed it. */

@@ -184,8 +184,9 @@ export interface Vault {
   setScanStart(id: string, start: ScanStart): Promise<void>;
   /** Runs the SDK's `listRestorableOutputs` for an account. */
   listRestorableOutputs(id: string, network: Network): Promise<RestorableOutputs>;
-  /** Adds an account. Throws `AccountExists`, `InvalidPhrase` or `UnsupportedAccountIndex`. */
+  /** Adds an account. Throws `AccountExists`, `NameTaken`, `InvalidPhrase` or `UnsupportedAccountIndex`. */
   addAccount(account: NewAccount): Promise<VaultAccount>;
+  /** Renames an account. Throws `NameTaken` or `UnknownAccount`. */
   renameAccount(id: string, name: string): Promise<void>;
   /** Removes an account, and its wallet stores unless the vault exists only in memory. Throws `WrongPassphrase`. */
   removeAccount(id: string, password: string): Promise<void>;

@@ -12,7 +12,6 @@ import {
 } from "@mobilecoin-ts/ui";
 import { addressHashOf, timeOf } from "../../activity/entry-facts.ts";
 import { addOtherRecipients } from "../../activity/entry-title.ts";
-import { feeOf } from "../../activity/entry-totals.ts";
 import { messages as activityMessages } from "../../activity/messages.ts";
 import { useMaskableAmount } from "../../masking/hidden-amounts.ts";
 import { messages as giftMessages } from "../../pay/gifts/messages.ts";
@@ -28,9 +27,8 @@ export function EntrySummary({ entry }: { readonly entry: HistoryEntry }) {
   const token = tokenOf(useSession().network, entry.tokenId);
   const request = useRequestFact(entry);
   const amount = useMaskableAmount();
-  const { category, change, address, giftNote } = entry;
+  const { category, change, fee, address, giftNote } = entry;
   const timestamp = timeOf(entry);
-  const fee = feeOf(entry);
   return (
     <Facts
       isText

@@ -10,7 +10,6 @@ import { textCell } from "@mobilecoin-ts/documents/spreadsheet";
 import type { Token } from "@mobilecoin-ts/ui/format";
 import { addressHashOf, splitByToken, timeOf } from "../../activity/entry-facts.ts";
 import type { EntryText } from "../../activity/entry-title.ts";
-import { feeOf } from "../../activity/entry-totals.ts";
 import type { HistoryEntry } from "../../session/session.ts";
 
 interface CsvLabels {
@@ -63,7 +62,7 @@ export function entriesToCsv(entries: readonly HistoryEntry[], options: CsvOptio
       textCell(name ?? ""),
       textCell(note ?? ""),
       number(change, token),
-      number(-feeOf(entry), token),
+      number(-entry.fee, token),
       textCell(token.symbol),
       // The unit stops spreadsheets from parsing this as a number and rounding it.
       textCell(`${number(change < 0n ? -change : change, token)} ${token.symbol}`),
@@ -88,7 +87,7 @@ export function entriesToJson(
       what: entry.category === "incomplete" ? JSON_TYPES[entry.kind] : JSON_TYPES[entry.category],
       category: entry.category,
       amount: formatDecimal(entry.change, token),
-      fee: formatDecimal(feeOf(entry), token),
+      fee: formatDecimal(entry.fee, token),
       token: token.symbol,
       tokenId: String(entry.tokenId),
       block: String(entry.blockIndex),

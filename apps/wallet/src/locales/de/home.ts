@@ -480,6 +480,7 @@ export const home: Pick<
     intro:
       "Du kannst dieselbe Wiederherstellungsphrase auf mehreren Geräten nutzen. Jedes davon hat vollen Zugriff auf das Guthaben des Kontos.",
     detected: "Von einem anderen Gerät wurde Geld gesendet",
+    used: "Aktivität von einem anderen Gerät",
     detectedText:
       "Wenn du das nicht warst, hat jemand anderes deine Wiederherstellungsphrase. Erstelle sofort ein neues Konto und sende dein gesamtes Guthaben dorthin.",
     wasMe: "Das war ich",

@@ -117,6 +117,7 @@ export const pay: Pick<
     },
 
     newRecipient: "Neuer Empfänger",
+    unsavedAddress: "Nicht gespeicherte Adresse",
     ownAccount: "Dein Konto",
     burnAddress: "Burn-Adresse",
     address: "Adresse",
@@ -137,13 +138,18 @@ export const pay: Pick<
     requestSite: (host) => `Link zurück laut Anfrage: ${host}`,
     requestUnverified: "Diese Angaben stammen vom Absender der Anfrage. Die Wallet kann sie nicht prüfen.",
     alreadyPaid: "Du hast für diese Anfrage bereits eine Zahlung gesendet",
-    alreadyPaidAdvice: "Fahre nur fort, wenn du eine weitere Zahlung senden möchtest, etwa einen Restbetrag.",
+    alreadyPaidAddress: "Du hast bereits eine Zahlung an diese Adresse gesendet",
+    alreadyPaidAdvice: "Fahre nur fort, wenn du eine weitere Zahlung senden möchtest.",
+    invoiceAdvice:
+      "Öffne die Bezahlseite, um den aktuellen Stand der Rechnung zu sehen, bevor du erneut zahlst.",
     paidInFull: "Du hast diese Anfrage bereits vollständig bezahlt",
     paidInFullAdvice: "Fahre nur fort, wenn du sie noch einmal bezahlen möchtest.",
     sentInTotal: (amount) => `Du hast insgesamt ${amount} gesendet.`,
     sentInBatch:
       "Eine Zahlung an mehrere Empfänger enthielt diese Anfrage, aber ihr Anteil ist auf diesem Gerät nicht bekannt.",
-    stillUnpaid: (amount) => `Laut Link beträgt der offene Betrag höchstens ${amount}.`,
+    sentByAddress: (amount) =>
+      `Du hast ${amount} direkt an die Adresse gesendet. Das wird möglicherweise auf diese Anfrage angerechnet.`,
+    includesAccounts: (names) => `Darin sind Zahlungen deiner anderen Konten enthalten: ${names}.`,
     lastPaidOn: (day) => `Deine letzte Zahlung war am ${day}.`,
     expired: "Diese Anfrage ist abgelaufen",
     expiredAdvice: (time) =>
@@ -527,6 +533,8 @@ export const pay: Pick<
     earlierPaymentText: (amount) =>
       `Deine Zahlung über ${amount} ist noch nicht bestätigt. Wenn du fortfährst, könnten beide Zahlungen ausgeführt werden.`,
     viewPayment: "Zahlung anzeigen",
+    fromAccount: (name) => `Die Zahlung stammt von deinem Konto „${name}“.`,
+    switchedTo: (name) => `Zum Konto „${name}“ gewechselt`,
     youReceive: "Du erhältst",
     fee: "Netzwerkgebühr",
     note: "Notiz",
@@ -653,6 +661,7 @@ export const pay: Pick<
     total: "Gesamt",
     youReceive: "Du erhältst",
     remaining: "Restguthaben",
+    account: "Konto",
     sending: "Wird gesendet…",
     cannotPrepare: "Zahlung konnte nicht vorbereitet werden",
     tryAgain: "Erneut versuchen",

@@ -46,9 +46,7 @@ export const settings: Pick<
     accountsDetail: "Wiederherstellungsphrase, Passwort und Backups",
     lockDetail: "Passkey, automatische Sperre und große Zahlungen",
     devicesSeen: (count) =>
-      count === 1
-        ? "1 Zahlung wurde von einem anderen Gerät gesendet"
-        : `${count} Zahlungen wurden von anderen Geräten gesendet`,
+      count === 1 ? "1 Transaktion von einem anderen Gerät" : `${count} Transaktionen von anderen Geräten`,
     devicesNone: "Keine Zahlungen von anderen Geräten erkannt",
     signingDetail: "Schlüssel auf einem Offline-Gerät aufbewahren",
     verification: {

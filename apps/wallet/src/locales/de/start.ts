@@ -117,6 +117,7 @@ export const start: Pick<
         "In diesem Browser wurde eine andere Wallet erstellt. Deshalb wurde nichts geändert. Öffne die Wallet in einem neuen Tab, um sie zu entsperren.",
       Locked: "Die Wallet ist gesperrt. Entsperre sie und versuche es erneut.",
       AccountExists: "Dieses Konto ist bereits in deiner Wallet.",
+      NameTaken: "Ein anderes Konto hat bereits diesen Namen. Wähle einen anderen.",
       AccountsChanged:
         "In einem anderen Tab wurde ein Konto hinzugefügt, daher wurde nichts geändert. Sichere seine Wiederherstellungsphrase oder lade ein neues Backup herunter. Geh dann zurück und beginne von vorn.",
       UnknownAccount: "Dieses Konto wurde entfernt.",

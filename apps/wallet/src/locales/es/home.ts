@@ -468,6 +468,7 @@ export const home: Pick<
     intro:
       "Puedes usar la misma frase de recuperación en varios dispositivos. Todos tienen acceso total a los fondos de la cuenta.",
     detected: "Se enviaron fondos desde otro dispositivo",
+    used: "Actividad desde otro dispositivo",
     detectedText:
       "Si no fuiste tú, otra persona tiene tu frase de recuperación. Crea una cuenta nueva ahora y envía a ella todos tus fondos.",
     wasMe: "Fui yo",

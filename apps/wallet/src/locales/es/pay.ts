@@ -117,6 +117,7 @@ export const pay: Pick<
     },
 
     newRecipient: "Nuevo destinatario",
+    unsavedAddress: "Dirección no guardada",
     ownAccount: "Tu cuenta",
     burnAddress: "Dirección de quema",
     address: "Dirección",
@@ -137,13 +138,17 @@ export const pay: Pick<
     requestSite: (host) => `Su enlace de regreso: ${host}`,
     requestUnverified: "Estos datos los indica quien solicita el pago. La billetera no puede verificarlos.",
     alreadyPaid: "Ya enviaste un pago para esta solicitud",
-    alreadyPaidAdvice: "Continúa solo si quieres enviar otro pago, como un importe pendiente.",
+    alreadyPaidAddress: "Ya enviaste un pago a esta dirección",
+    alreadyPaidAdvice: "Continúa solo si quieres enviar otro pago.",
+    invoiceAdvice: "Antes de volver a pagar, abre la página de pago para ver el estado actual de la factura.",
     paidInFull: "Ya pagaste esta solicitud por completo",
     paidInFullAdvice: "Continúa solo si quieres pagarla de nuevo.",
     sentInTotal: (amount) => `Enviaste ${amount} en total.`,
     sentInBatch:
       "Un pago a varios destinatarios incluyó esta solicitud, pero su parte no se conoce en este dispositivo.",
-    stillUnpaid: (amount) => `Según el enlace, el importe pendiente es de ${amount} como máximo.`,
+    sentByAddress: (amount) =>
+      `Enviaste ${amount} directamente a la dirección, lo que podría contar para esta solicitud.`,
+    includesAccounts: (names) => `Esto incluye pagos de tus otras cuentas: ${names}.`,
     lastPaidOn: (day) => `Tu último pago fue el ${day}.`,
     expired: "Esta solicitud venció",
     expiredAdvice: (time) =>
@@ -514,6 +519,8 @@ export const pay: Pick<
     earlierPaymentText: (amount) =>
       `Tu pago de ${amount} no se ha confirmado. Si continúas, podrían completarse los dos pagos.`,
     viewPayment: "Ver pago",
+    fromAccount: (name) => `El pago es de tu cuenta “${name}”.`,
+    switchedTo: (name) => `Cambiaste a la cuenta “${name}”`,
     youReceive: "Recibes",
     fee: "Comisión de red",
     note: "Nota",
@@ -640,6 +647,7 @@ export const pay: Pick<
     total: "Total",
     youReceive: "Recibes",
     remaining: "Saldo restante",
+    account: "Cuenta",
     sending: "Enviando…",
     cannotPrepare: "No se pudo preparar este pago",
     tryAgain: "Reintentar",

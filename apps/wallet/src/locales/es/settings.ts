@@ -48,8 +48,8 @@ export const settings: Pick<
     lockDetail: "Llave de acceso, bloqueo automático y pagos grandes",
     devicesSeen: (count) =>
       count === 1
-        ? "Se envió 1 pago desde otro dispositivo"
-        : `Se enviaron ${count} pagos desde otros dispositivos`,
+        ? "1 transacción desde otro dispositivo"
+        : `${count} transacciones desde otros dispositivos`,
     devicesNone: "No se detectaron pagos desde otros dispositivos",
     signingDetail: "Guarda tus claves en un dispositivo sin conexión",
     verification: {

@@ -118,6 +118,7 @@ export const start: Pick<
         "Se creó otra billetera en este navegador, así que no se cambió nada. Abre la billetera en una pestaña nueva para desbloquearla.",
       Locked: "La billetera está bloqueada. Desbloquéala e inténtalo de nuevo.",
       AccountExists: "Esta cuenta ya está en tu billetera.",
+      NameTaken: "Otra cuenta ya tiene este nombre. Elige uno distinto.",
       AccountsChanged:
         "Se agregó una cuenta en otra pestaña, así que no se cambió nada. Guarda su frase de recuperación o descarga una nueva copia de seguridad, y luego vuelve atrás y empieza de nuevo.",
       UnknownAccount: "Esta cuenta se eliminó.",

@@ -492,6 +492,7 @@ export const home: Pick<
     intro:
       "Vous pouvez utiliser la même phrase de récupération sur plusieurs appareils. Chacun dispose d’un accès complet aux fonds du compte.",
     detected: "Des fonds ont été envoyés depuis un autre appareil",
+    used: "Activité sur un autre appareil",
     detectedText:
       "Si ce n’était pas vous, quelqu’un d’autre détient votre phrase de récupération. Créez immédiatement un nouveau compte et transférez-y tous vos fonds.",
     wasMe: "C’était moi",

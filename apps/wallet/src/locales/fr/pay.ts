@@ -118,6 +118,7 @@ export const pay: Pick<
     },
 
     newRecipient: "Nouveau destinataire",
+    unsavedAddress: "Adresse non enregistrée",
     ownAccount: "Votre compte",
     burnAddress: "Adresse de destruction",
     address: "Adresse",
@@ -138,14 +139,18 @@ export const pay: Pick<
     requestSite: (host) => `Lien de retour indiqué : ${host}`,
     requestUnverified: "Ces informations proviennent du demandeur. Le portefeuille ne peut pas les vérifier.",
     alreadyPaid: "Vous avez déjà envoyé un paiement pour cette demande",
-    alreadyPaidAdvice:
-      "Ne continuez que si vous souhaitez envoyer un autre paiement, par exemple un montant restant.",
+    alreadyPaidAddress: "Vous avez déjà envoyé un paiement à cette adresse",
+    alreadyPaidAdvice: "Ne continuez que si vous souhaitez envoyer un autre paiement.",
+    invoiceAdvice:
+      "Avant de payer à nouveau, ouvrez la page de paiement pour voir l’état actuel de la facture.",
     paidInFull: "Vous avez déjà payé cette demande en totalité",
     paidInFullAdvice: "Ne continuez que si vous souhaitez la payer à nouveau.",
     sentInTotal: (amount) => `Vous avez envoyé ${amount} au total.`,
     sentInBatch:
       "Un paiement à plusieurs destinataires incluait cette demande, mais sa part n’est pas connue sur cet appareil.",
-    stillUnpaid: (amount) => `D’après le lien, il reste au plus ${amount} à payer.`,
+    sentByAddress: (amount) =>
+      `Vous avez envoyé ${amount} directement à l’adresse, ce qui compte peut-être pour cette demande.`,
+    includesAccounts: (names) => `Cela inclut les paiements de vos autres comptes : ${names}.`,
     lastPaidOn: (day) => `Votre dernier paiement date du ${day}.`,
     expired: "Cette demande a expiré",
     expiredAdvice: (time) =>
@@ -527,6 +532,8 @@ export const pay: Pick<
     earlierPaymentText: (amount) =>
       `Votre paiement de ${amount} n’a pas été confirmé. Si vous continuez, les deux paiements pourraient aboutir.`,
     viewPayment: "Voir le paiement",
+    fromAccount: (name) => `Le paiement provient de votre compte « ${name} ».`,
+    switchedTo: (name) => `Le compte « ${name} » est maintenant sélectionné`,
     youReceive: "Vous recevez",
     fee: "Frais de réseau",
     note: "Note",
@@ -653,6 +660,7 @@ export const pay: Pick<
     total: "Total",
     youReceive: "Vous recevez",
     remaining: "Solde restant",
+    account: "Compte",
     sending: "Envoi en cours…",
     cannotPrepare: "Impossible de préparer ce paiement",
     tryAgain: "Réessayer",

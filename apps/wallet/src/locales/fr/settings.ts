@@ -47,8 +47,8 @@ export const settings: Pick<
     lockDetail: "Clé d’accès, verrouillage automatique et paiements élevés",
     devicesSeen: (count) =>
       count < 2
-        ? `${count} paiement envoyé depuis un autre appareil`
-        : `${count} paiements envoyés depuis d’autres appareils`,
+        ? `${count} transaction depuis un autre appareil`
+        : `${count} transactions depuis d’autres appareils`,
     devicesNone: "Aucun paiement détecté depuis un autre appareil",
     signingDetail: "Conservez vos clés sur un appareil hors ligne",
     verification: {

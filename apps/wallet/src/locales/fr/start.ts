@@ -115,6 +115,7 @@ export const start: Pick<
         "Un autre portefeuille a été créé dans ce navigateur. Rien n’a donc été modifié. Ouvrez le portefeuille dans un nouvel onglet pour le déverrouiller.",
       Locked: "Le portefeuille est verrouillé. Déverrouillez-le et réessayez.",
       AccountExists: "Ce compte figure déjà dans votre portefeuille.",
+      NameTaken: "Un autre compte porte déjà ce nom. Choisissez-en un autre.",
       AccountsChanged:
         "Un compte a été ajouté dans un autre onglet. Rien n’a donc été modifié. Notez sa phrase de récupération ou téléchargez une nouvelle sauvegarde, puis revenez en arrière et recommencez.",
       UnknownAccount: "Ce compte a été retiré.",

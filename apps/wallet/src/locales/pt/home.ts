@@ -461,6 +461,7 @@ export const home: Pick<
     intro:
       "Você pode usar a mesma frase de recuperação em vários dispositivos. Cada um tem acesso total ao dinheiro da conta.",
     detected: "Houve envio de dinheiro por outro dispositivo",
+    used: "Movimentação em outro dispositivo",
     detectedText:
       "Se não foi você, outra pessoa está com sua frase de recuperação. Crie uma nova conta agora e envie todo o seu dinheiro para ela.",
     wasMe: "Fui eu",

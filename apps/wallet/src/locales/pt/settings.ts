@@ -46,9 +46,7 @@ export const settings: Pick<
     accountsDetail: "Frase de recuperação, senha e backups",
     lockDetail: "Chave de acesso, bloqueio automático e pagamentos de valor alto",
     devicesSeen: (count) =>
-      count === 1
-        ? "1 pagamento foi enviado de outro dispositivo"
-        : `${count} pagamentos foram enviados de outros dispositivos`,
+      count === 1 ? "1 transação de outro dispositivo" : `${count} transações de outros dispositivos`,
     devicesNone: "Nenhum pagamento de outro dispositivo detectado",
     signingDetail: "Guarde suas chaves em um dispositivo offline",
     verification: {

@@ -114,6 +114,7 @@ export const start: Pick<
         "Outra carteira foi criada neste navegador, então nada foi alterado. Abra a carteira em uma nova aba para desbloqueá-la.",
       Locked: "A carteira está bloqueada. Desbloqueie e tente de novo.",
       AccountExists: "Esta conta já está na sua carteira.",
+      NameTaken: "Outra conta já tem este nome. Escolha um diferente.",
       AccountsChanged:
         "Uma conta foi adicionada em outra aba, então nada foi alterado. Guarde a frase de recuperação dela ou baixe um novo backup. Depois, volte e comece de novo.",
       UnknownAccount: "Esta conta foi removida.",

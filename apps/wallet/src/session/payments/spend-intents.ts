@@ -13,6 +13,7 @@ import { CONFIRMED_PREFIX } from "../../browser/local-storage.ts";
 import { moment, type RecordKind, type VaultData, VaultRecord } from "../../vault/records/vault-record.ts";
 import type { Vault } from "../../vault/vault.ts";
 import type { OpenAccount, PagePayment } from "../session.ts";
+import { buildInTurn } from "./build-in-turn.ts";
 
 const PURPOSES = ["pay", "fundGift", "claimGift", "cancelGift", "swap", "cancelSwap"] as const;
 
@@ -65,6 +66,7 @@ export class SpendIntents {
   readonly #vault: IntentVault;
   readonly #account: Account;
   readonly #kind: RecordKind;
+  readonly #scope: string;
   readonly #prefix: string;
   readonly #all = signal<readonly SpendIntent[]>([]);
   readonly #hasFailed = signal(false);
@@ -79,6 +81,7 @@ export class SpendIntents {
   constructor(vault: IntentVault, account: Account, scope: string) {
     this.#vault = vault;
     this.#account = account;
+    this.#scope = scope;
     this.#kind = `intents ${scope}`;
     this.#prefix = `${CONFIRMED_PREFIX}${scope} `;
     void this.#readStoreId();
@@ -115,7 +118,7 @@ export class SpendIntents {
           await record.change((all) => [...omit(all, id), details]);
           this.#all.value = [...omit(this.#all.value, id), { ...details, isRunning: true }];
         });
-        const sentId = await send();
+        const sentId = await buildInTurn(this.#scope, send);
         // A stopped payment or new gift gets another id when the user enters it again, so the journal cannot replace it.
         for (const other of this.#all.value) {
           if (other.isRunning || other.purpose !== purpose || typeof terms.id !== "string") continue;

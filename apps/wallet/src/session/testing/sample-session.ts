@@ -55,6 +55,7 @@ export function sampleEntry(
     tokenId: 0n,
     counterparty: undefined,
     category: entry.kind,
+    fee: 0n,
     change: entry.kind === "sent" ? -entry.amount : entry.amount,
     person: undefined,
     name: entry.person?.name,
@@ -232,6 +233,7 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
         ]),
       ),
     ),
+    openAll: async () => [account.value],
     resync: async () => {},
     chooseAccount: async (id) => {
       const chosen = accounts.value.find((known) => known.id === id);

@@ -3,20 +3,22 @@ import { useState } from "preact/hooks";
 import { EnterPhrase } from "../../credentials/enter-phrase.tsx";
 import { PasswordPrompt } from "../../credentials/password-prompt.tsx";
 import { PhraseInput } from "../../credentials/phrase-input.ts";
+import { messages as errorMessages } from "../../errors/messages.ts";
 import { useTask } from "../../errors/use-task.ts";
 import { ConnectDevice } from "../../ledger-device/connect-device.tsx";
 import { messages as deviceMessages } from "../../ledger-device/messages.ts";
 import { phrasePath } from "../../navigation/account-paths.ts";
 import { useSession } from "../../session/index.ts";
+import { isNameTaken } from "../../vault/account-names.ts";
 import type { AccountSource } from "../../vault/vault.ts";
 import { importBackup } from "./import-backup.ts";
 import { messages } from "./messages.ts";
 
 /** Creates or restores an additional account, then selects it. */
 export function AddAccount() {
-  const { vault, network, refreshAccounts, chooseAccount } = useSession();
+  const { vault, network, accounts, refreshAccounts, chooseAccount } = useSession();
   const [name, setName] = useState("");
-  const [isNameMissing, setNameMissing] = useState(false);
+  const [nameError, setNameError] = useState<string>();
   const [source, setSource] = useState<"phrase" | "device">();
   const [backup, setBackup] = useState<Uint8Array>();
   // A backup has its own account names, so restoring asks for a missing name only after a phrase.
@@ -40,9 +42,13 @@ export function AddAccount() {
     // A new recovery phrase is useless until it is written down, so show it first.
     go(keys.words === undefined ? phrasePath(added.id) : "/", { replace: true });
   };
+  const requireFreeName = (next: () => void) => {
+    if (isNameTaken(name, accounts.value)) setNameError(errorMessages.errors.NameTaken);
+    else next();
+  };
   const requireName = (next: () => void) => {
-    setNameMissing(name.trim() === "");
-    if (name.trim() !== "") next();
+    if (name.trim() === "") setNameError(messages.nameRequired);
+    else requireFreeName(next);
   };
   const showAccounts = async () => {
     await refreshAccounts();
@@ -99,12 +105,12 @@ export function AddAccount() {
         <Field
           label={messages.name}
           hint={messages.addNameHint}
-          error={isNameMissing && messages.nameRequired}
+          error={nameError}
           value={name}
           maxLength={80}
           autocomplete="off"
           onInput={(text) => {
-            setNameMissing(false);
+            setNameError(undefined);
             setName(text);
           }}
         />
@@ -114,7 +120,7 @@ export function AddAccount() {
         </Button>
         {!unnamed && (
           <>
-            <Button full onClick={() => setSource("phrase")}>
+            <Button full onClick={() => requireFreeName(() => setSource("phrase"))}>
               {messages.restoreAccount}
             </Button>
             <Button full onClick={() => requireName(() => setSource("device"))}>

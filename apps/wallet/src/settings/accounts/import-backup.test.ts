@@ -20,3 +20,10 @@ test.each([
   await importBackup(vault, await (await createVault(imported)).backup(), "password", name);
   expect((await vault.accounts()).map((account) => account.name)).toEqual(expected);
 });
+
+test("imports nothing under a name that is taken", async () => {
+  const vault = await createVault(["Main"]);
+  const file = await (await createVault(["Old"])).backup();
+  await expect(importBackup(vault, file, "password", "main")).rejects.toMatchObject({ code: "NameTaken" });
+  expect(await vault.accounts()).toHaveLength(1);
+});

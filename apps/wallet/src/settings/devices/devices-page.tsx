@@ -12,18 +12,21 @@ import { messages } from "./messages.ts";
 export function DevicesPage() {
   const { network } = useSession();
   const { alerts, unchecked } = readDeviceStatus(useSession());
+  // A cancellation or a merge also needs the account's keys, but sends nothing to anyone.
+  const hasOutflow = alerts.some(({ entries }) => entries.some(({ change }) => change < 0n));
+  const title = hasOutflow ? messages.detected : messages.used;
   return (
     <Page title={messages.title} back="/settings">
       <p>{messages.intro}</p>
       {alerts.length + unchecked.length === 0 && <Notice tone="good" title={messages.none} />}
       {alerts.length > 0 && (
-        <Notice tone="failed" title={messages.detected}>
+        <Notice tone={hasOutflow ? "failed" : "warning"} title={title}>
           {messages.detectedText}
         </Notice>
       )}
       {alerts.map(({ id, name, entries, accept }) => (
         <Section key={id} title={name}>
-          <List label={messages.detected}>
+          <List label={title}>
             {entries.map((entry) => (
               <Row
                 key={entry.id}

@@ -5,6 +5,7 @@ export const messages = defineMessages("settings/devices", {
   intro:
     "You can use the same recovery phrase on several devices. Each one has full access to the account’s funds.",
   detected: "Funds were sent from another device",
+  used: "Activity from another device",
   detectedText:
     "If this wasn’t you, someone else has your recovery phrase. Create a new account now and send all your funds to it.",
   wasMe: "It was me",

@@ -1,5 +1,6 @@
 import { Button, Field, Fold, go } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
+import { messages as errorMessages } from "../../errors/messages.ts";
 import { useSession } from "../../session/index.ts";
 import { ScanStartForm } from "../../sync/scan-start.tsx";
 import { VaultError } from "../../vault/error.ts";
@@ -12,7 +13,7 @@ export function AddViewOnly() {
   const { vault, network, refreshAccounts, chooseAccount } = useSession();
   const [name, setName] = useState("");
   const [file, setFile] = useState("");
-  const [problem, setProblem] = useState<"nameRequired" | "invalidKeys" | "accountExists">();
+  const [problem, setProblem] = useState<"nameRequired" | "nameTaken" | "invalidKeys" | "accountExists">();
   const [isBusy, setBusy] = useState(false);
   // Without a first block in the file, the account would scan the whole ledger.
   const needsStart = file.trim() !== "" && !/"first_block_index"\s*:\s*"?\d/.test(file);
@@ -26,7 +27,8 @@ export function AddViewOnly() {
       go("/");
     } catch (error) {
       if (!(error instanceof VaultError)) throw error;
-      setProblem(error.code === "AccountExists" ? "accountExists" : "invalidKeys");
+      if (error.code === "NameTaken") setProblem("nameTaken");
+      else setProblem(error.code === "AccountExists" ? "accountExists" : "invalidKeys");
     } finally {
       setBusy(false);
     }
@@ -47,7 +49,11 @@ export function AddViewOnly() {
             value={name}
             maxLength={80}
             autocomplete="off"
-            error={problem === "nameRequired" && messages.nameRequired}
+            error={
+              problem === "nameTaken"
+                ? errorMessages.errors.NameTaken
+                : problem === "nameRequired" && messages.nameRequired
+            }
             onInput={(text) => {
               setName(text);
               setProblem(undefined);

@@ -43,3 +43,28 @@ test("imports the accounts and intact data of a backup with a damaged record", a
   expect(await fresh.accounts()).toHaveLength(1);
   expect(await fresh.read("intact")).toBe(1);
 });
+
+test("rejects a name that looks like another account's", async () => {
+  const vault = await openTab(memoryStore());
+  await vault.create("password");
+  const savings = await vault.addAccount({ name: "My savings" });
+  const main = await vault.addAccount({ name: "Main" });
+  for (const name of ["My savings", " my  SAVINGS ", "My sav\u200dings", "Ｍy\u00a0savings"]) {
+    await expect(vault.addAccount({ name })).rejects.toMatchObject({ code: "NameTaken" });
+    await expect(vault.renameAccount(main.id, name)).rejects.toMatchObject({ code: "NameTaken" });
+  }
+  await vault.renameAccount(savings.id, "My Savings");
+  expect((await vault.accounts()).map(({ name }) => name)).toEqual(["My Savings", "Main"]);
+});
+
+test("numbers the repeated names of a merged backup", async () => {
+  const here = await openTab(memoryStore());
+  const there = await openTab(memoryStore());
+  for (const vault of [here, there]) {
+    await vault.create("password");
+    await vault.addAccount({ name: "Main" });
+  }
+  await there.addAccount({ name: "Main (2)" });
+  await here.restore(await there.backup(), "password");
+  expect((await here.accounts()).map(({ name }) => name)).toEqual(["Main", "Main (3)", "Main (2)"]);
+});

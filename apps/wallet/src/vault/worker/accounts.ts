@@ -1,6 +1,7 @@
 import { AccountError, type PublicAddress, ViewAccountKey, verifyFogAuthority } from "@mobilecoin-ts/account";
 import { accountKeysOf, type Network, type WalletAccount } from "@mobilecoin-ts/sdk";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
+import { numberRepeatedNames, requireFreeName } from "../account-names.ts";
 import { VaultError } from "../error.ts";
 import type { NewAccount, ScanStart, VaultAccount } from "../vault.ts";
 import {
@@ -104,16 +105,22 @@ export class Accounts {
     await this.#lock.newRevision();
     await this.#change((accounts) => {
       const known = accounts.find(({ id }) => id === added.id);
-      if (known === undefined) return [...accounts, added];
-      throw new VaultError("AccountExists", `this account already exists as "${known.name}"`, {
-        data: { account: known.id },
-      });
+      if (known !== undefined) {
+        throw new VaultError("AccountExists", `this account already exists as "${known.name}"`, {
+          data: { account: known.id },
+        });
+      }
+      requireFreeName(name, accounts);
+      return [...accounts, added];
     });
     return publicAccount(added);
   }
 
   async rename(id: string, name: string): Promise<void> {
-    await this.#changeOne(id, (account) => ({ ...account, name }));
+    await this.#changeOne(id, (account, others) => {
+      requireFreeName(name, others);
+      return { ...account, name };
+    });
   }
 
   async setScanStart(id: string, scanStart: ScanStart): Promise<void> {
@@ -189,10 +196,14 @@ export class Accounts {
     return decode(await this.#lock.records.strict.get(KIND, ""));
   }
 
-  async #changeOne(id: string, change: (account: AccountRecord) => AccountRecord | undefined): Promise<void> {
+  async #changeOne(
+    id: string,
+    change: (account: AccountRecord, others: readonly AccountRecord[]) => AccountRecord | undefined,
+  ): Promise<void> {
     await this.#change((accounts) => {
       if (!accounts.some((account) => account.id === id)) throw unknownAccount();
-      return accounts.flatMap((account) => (account.id === id ? (change(account) ?? []) : account));
+      const others = accounts.filter((account) => account.id !== id);
+      return accounts.flatMap((account) => (account.id === id ? (change(account, others) ?? []) : account));
     });
   }
 
@@ -207,7 +218,7 @@ function decode(bytes: Uint8Array | undefined): readonly AccountRecord[] {
   if (bytes === undefined) return [];
   const { version, accounts } = accountsCodec.decode(bytes);
   if (version > VERSION) throw tooNew("vault", version, VERSION);
-  return accounts;
+  return numberRepeatedNames(accounts);
 }
 
 /**
