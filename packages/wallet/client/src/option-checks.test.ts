@@ -20,6 +20,13 @@ test("hooks reject options that they would ignore", async () => {
   await expect(call(useChat, undefined, { userId: "ann" })).rejects.toThrow("unknown field `userId`");
 });
 
+test("usePayment rejects anything but an id", async () => {
+  await expect(call(usePayment, undefined)).rejects.toThrow("expected `id` to be a string");
+  await expect(call(usePayment, undefined, { idempotencyKey: "order-1" })).rejects.toEqual(
+    new TypeError("usePayment(wallet, id): expected `id` to be a string, got an object"),
+  );
+});
+
 test("openChat and requestTestFunds reject options that they would ignore", async () => {
   await using wallet = await openWallet({ account: AccountKey.random(), network: new MemoryLedger() });
   const chat = { domain: "chat.example", user: "ann", send() {} };

@@ -7,8 +7,9 @@ import { createIdempotencyKey, mainnet, openWallet, type PageWallet } from "@mob
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
 import { afterAll, afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { describeError } from "../worker.ts";
-import { type UsePaymentFlow, useBalance, useHistory, usePayment, useWallet } from "./index.ts";
+import { useBalance, useHistory, usePayment, useWallet } from "./index.ts";
 import { mount, removeWindow } from "./testing/mount.ts";
+import { cancel, readView, retry, reviewAgain } from "./testing/views.ts";
 
 const MOB = 10n ** 12n;
 const FEE = 400_000_000n;
@@ -53,27 +54,37 @@ async function openTab(
   return wallet;
 }
 
-async function mountBubble(wallet: PageWallet, idempotencyKey = key) {
-  const bubble = mount(() => usePayment(wallet, { idempotencyKey }));
-  await poll(() => bubble.now.isLoading).toBe(false);
+async function mountBubble(wallet: PageWallet, id = key) {
+  const bubble = mount(() => usePayment(wallet, id));
+  await poll(() => bubble.now).toBeDefined();
   return bubble;
+}
+
+function review(wallet: PageWallet, payee = invoice, options?: PayOptions) {
+  return wallet.review(payee, { ...options, idempotencyKey: key });
 }
 
 /** Reviews the invoice in a new tab, and confirms it after `beforeConfirm`. */
 async function confirm(beforeConfirm: () => unknown, options?: PayOptions, payee = invoice) {
   const wallet = await openTab();
   const bubble = await mountBubble(wallet);
-  bubble.now.review(payee, options);
-  await poll(() => bubble.now.quote).toBeDefined();
+  const reviewed = await review(wallet, payee, options);
   beforeConfirm();
-  bubble.now.confirm();
+  void reviewed.confirm();
+  return { wallet, bubble };
+}
+
+/** Confirms the invoice, and waits until a node has received it. No block includes it. */
+async function confirmForgotten(payee = invoice) {
+  const { wallet, bubble } = await confirm(() => (ledger.fate = "forgotten"), {}, payee);
+  await poll(() => bubble.now?.receipt && ledger.proposed.length).toBeTruthy();
   return { wallet, bubble };
 }
 
 /** Confirms the invoice without a network, and returns its bubble after a reload with one. */
 async function confirmOffline(options?: PayOptions, payee = invoice) {
   const { wallet, bubble } = await confirm(goOffline, options, payee);
-  await poll(() => bubble.now.status).toBe("unpaid");
+  await poll(() => bubble.now?.status).toBe("unpaid");
   bubble.unmount();
   await wallet.close();
   vi.restoreAllMocks();
@@ -88,17 +99,16 @@ async function waitForPolls(wallet: PageWallet): Promise<void> {
 }
 
 test("the key alone retries an expired payment, and the first receipt becomes received", async () => {
-  const { wallet, bubble: before } = await confirm(() => (ledger.fate = "forgotten"));
-  await poll(() => before.now.receipt && ledger.proposed.length).toBeTruthy();
-  const receipt = before.now.receipt!;
+  const { wallet, bubble: before } = await confirmForgotten();
+  const receipt = before.now!.receipt!;
   const payee = await openTab(payeePhrase);
   expirePayments();
-  await poll(() => before.now.status).toBe("unpaid");
+  await poll(() => before.now?.status).toBe("unpaid");
   await wallet.close();
   ledger.fate = "appended";
   const bubble = await mountBubble(await openTab());
-  bubble.now.retry();
-  await poll(() => bubble.now.status).toBe("paid");
+  await retry(bubble);
+  await poll(() => readView(bubble)).toBe("paid");
   await payee.sync();
   expect(await payee.verifyReceipt(receipt, { from: alice! })).toMatchObject({
     state: "received",
@@ -108,11 +118,23 @@ test("the key alone retries an expired payment, and the first receipt becomes re
 
 test("a payment that was confirmed offline shows its amount, and waits for a retry", async () => {
   const bubble = await confirmOffline();
-  expect(bubble.now).toMatchObject({ status: "unpaid", isCancelled: false, payment: { amount: MOB } });
+  expect(bubble.now).toMatchObject({ status: "unpaid", amount: { value: MOB }, recipients: [String(bob)] });
   const other = await openTab();
   expect([await other.payment(key), ledger.proposed]).toEqual([undefined, []]);
-  bubble.now.retry();
-  await poll(() => bubble.now.status).toBe("paid");
+  await retry(bubble);
+  await poll(() => readView(bubble)).toBe("paid");
+});
+
+test("a saved call is repeated even if a new call could not use its key", async () => {
+  key = "order-undefined";
+  const wallet = await openTab();
+  await expect(review(wallet)).rejects.toThrow("other payments may share it");
+  const outage = goOffline();
+  const options = { idempotencyKey: key, acceptsAnyKey: true, savesCall: { merges: 0, onSaved() {} } };
+  await expect(wallet.pay(invoice, options)).rejects.toMatchObject({ code: "NodeUnavailable" });
+  outage.mockRestore();
+  expect(await retry(await mountBubble(wallet))).toMatchObject({ id: key });
+  expect(ledger.proposed).toHaveLength(1);
 });
 
 /** Confirms a payment under a new key without a network. */
@@ -129,29 +151,25 @@ test.each([
   ["a direct payment", () => payDirectly()],
   ["a call that has also failed", () => failAnother()],
 ])(
-  "a retry needs a review after %s with the same terms, even if the clock steps back",
+  "a retry needs `allowRepeat` after %s with the same terms, even if the clock steps back",
   async (_name, replace) => {
     const id = key;
     const bubble = await confirmOffline();
     vi.spyOn(wallClock, "now").mockReturnValue(Date.now() - 3_600_000);
     await replace();
     const sent = ledger.proposed.length;
-    bubble.now.retry();
-    await poll(() => bubble.now.actions.review !== undefined || bubble.now.status === "paid").toBe(true);
-    expect([bubble.now.status, bubble.now.actions.review !== undefined]).toEqual(["unpaid", true]);
-    expect(describeError(bubble.now.error)).toMatch(/later payment/);
-    expect(ledger.proposed).toHaveLength(sent);
+    await expect(retry(bubble)).rejects.toThrow();
+    await poll(() => bubble.now?.error).toBeDefined();
+    expect(describeError(bubble.now?.error)).toMatch(/later payment/);
+    expect([readView(bubble), ledger.proposed.length]).toEqual(["unpaid review cancel", sent]);
 
     ledger.minimumFees = new Map([[0n, 2n * FEE]]);
-    bubble.now.review();
-    await poll(() => bubble.now.quote?.total.value).toBe(MOB + 2n * FEE);
-    bubble.now.confirm();
-    await poll(() => bubble.now.receipt).toBeDefined();
-    expect(bubble.now).toMatchObject({ payment: { id } });
-    expect(bubble.now.actions.review).toBeUndefined();
-    const receipt = bubble.now.receipt!;
-    await poll(() => bubble.now.status).toBe("paid");
-    expect(await (await openTab(payeePhrase)).verifyReceipt(receipt, { from: alice! })).toMatchObject({
+    const again = await reviewAgain(bubble);
+    expect([again.id, again.total.value]).toEqual([id, MOB + 2n * FEE]);
+    await again.confirm({ allowRepeat: true });
+    await poll(() => readView(bubble)).toBe("paid");
+    const payee = await openTab(payeePhrase);
+    expect(await payee.verifyReceipt(bubble.now!.receipt!, { from: alice! })).toMatchObject({
       paymentRequestId: 7n,
     });
   },
@@ -159,11 +177,9 @@ test.each([
 
 test("retrying every failed payment with the same terms sends only the last one", async () => {
   const bubbles = [await confirmOffline(), await failAnother(), await failAnother()];
-  for (const bubble of bubbles) bubble.now.retry();
-  await poll(() =>
-    bubbles.every(({ now }) => now.actions.review !== undefined || now.status === "paid"),
-  ).toBe(true);
-  expect(bubbles.map(({ now }) => now.status)).toEqual(["unpaid", "unpaid", "paid"]);
+  await Promise.allSettled(bubbles.map(retry));
+  await poll(() => bubbles.map(({ now }) => now?.status)).toEqual(["unpaid", "unpaid", "paid"]);
+  expect(ledger.proposed).toHaveLength(1);
 });
 
 test("a retry ignores earlier payments, stopped calls, other amounts and other requests", async () => {
@@ -174,9 +190,7 @@ test("a retry ignores earlier payments, stopped calls, other amounts and other r
   await failAnother({ ...invoice, paymentRequestId: 8n });
   await failAnother();
   await (await openTab())[INTERNALS].stop(key);
-  bubble.now.retry();
-  await poll(() => bubble.now.actions.review !== undefined || bubble.now.status === "paid").toBe(true);
-  expect(bubble.now.status).toBe("paid");
+  expect(await retry(bubble)).toMatchObject({ outcome: "paid" });
 });
 
 describe("a replaced payment", () => {
@@ -186,67 +200,61 @@ describe("a replaced payment", () => {
   test.each([
     ["failed", () => confirm(raiseFee)],
     ["is stuck", () => confirmStuck("1 MOB")],
-  ])(
-    "that %s after a fee rise warns in its bubble and its review, and can be confirmed",
-    async (_name, fail) => {
-      const { bubble } = await fail();
-      await poll(() => bubble.now.display.error?.code).toBe("FeeTooHigh");
-      await payDirectly();
-      await poll(() => bubble.now.display.error).toMatchObject(replaced);
-      bubble.now.actions.review?.();
-      await poll(() => bubble.now.quote).toBeDefined();
-      expect(describeError(bubble.now.display.error)).toMatch(/later payment/);
-      bubble.now.confirm();
-      await poll(() => bubble.now.display).toEqual({ status: "paid" });
-    },
-  );
-
-  test.each([undefined, invoice])("never shows its quote without the warning (%#)", async (payee) => {
-    const bubble = await confirmOffline();
+  ])("that %s after a fee rise warns in its review, and can be confirmed", async (_name, fail) => {
+    const { bubble } = await fail();
+    await poll(() => bubble.now?.error?.code).toBe("FeeTooHigh");
     await payDirectly();
-    bubble.now.review(payee);
-    await poll(() => bubble.now.quote).toBeDefined();
-    expect(bubble.renders.find(({ quote }) => quote)).toMatchObject({
-      error: undefined,
-      display: { error: replaced },
-    });
+    const again = await reviewAgain(bubble);
+    expect(again.warning).toMatchObject(replaced);
+    expect(describeError(again.warning)).toMatch(/later payment/);
+    await again.confirm({ allowRepeat: true });
+    await poll(() => bubble.now).toMatchObject({ status: "paid", error: undefined });
   });
 
-  test("warns in a review that is already open, until the replacement is stopped", async () => {
+  test.each(["bubble", "wallet"])("warns in a review that the %s starts", async (source) => {
     const bubble = await confirmOffline();
-    bubble.now.review();
-    await poll(() => bubble.now.quote).toBeDefined();
-    expect(bubble.now.display.error).toBeUndefined();
+    await payDirectly();
+    const again = await (source === "bubble" ? reviewAgain(bubble) : review(await openTab()));
+    expect(again.warning).toMatchObject(replaced);
+  });
+
+  test("rejects a review that is already open, and warns until the replacement is stopped", async () => {
+    const bubble = await confirmOffline();
+    const early = await reviewAgain(bubble);
+    expect(early.warning).toBeUndefined();
     await failAnother();
-    await poll(() => bubble.now.display.error).toMatchObject(replaced);
+    void early.confirm();
+    await poll(() => bubble.now?.error).toMatchObject(replaced);
+    expect((await reviewAgain(bubble)).warning).toMatchObject(replaced);
     await (await openTab())[INTERNALS].stop(key);
-    await poll(() => bubble.now.display.error).toBeUndefined();
+    expect([(await reviewAgain(bubble)).warning, ledger.proposed]).toEqual([undefined, []]);
   });
 });
 
 test("a payment whose page stopped just after Confirm is unknown, and can be retried", async () => {
   const first = await confirm(() => vi.spyOn(ledger, "networkState").mockReturnValue(new Promise(() => {})));
-  await poll(() => first.bubble.now.payment).toMatchObject({ amount: MOB, outcome: "unknown" });
-  expect(first.bubble.now.status).toBe("pending");
+  await poll(() => readView(first.bubble)).toBe("pending cancel");
   vi.restoreAllMocks();
   const bubble = await mountBubble(await openTab());
-  expect(bubble.now).toMatchObject({ status: "unknown", payment: { amount: MOB } });
-  bubble.now.retry();
-  await poll(() => bubble.now.status).toBe("paid");
+  expect(bubble.now).toMatchObject({ status: "unknown", amount: { value: MOB } });
+  await retry(bubble);
+  await poll(() => readView(bubble)).toBe("paid");
 });
 
-test.each([
-  ["fee limit", {}, () => (ledger.minimumFees = new Map([[0n, 2n * FEE]])), "FeeTooHigh"],
-  ["maxInputValue", { maxInputValue: "3 MOB" }, () => spendSmallOutputs(), "InsufficientFunds"],
-])("a retry by key keeps the %s", async (_name, options, change, code) => {
-  const bubble = await confirmOffline(options);
-  await change();
-  bubble.now.retry();
-  await poll(() => bubble.now.error?.code).toBe(code);
-  expect([bubble.now.status, bubble.now.actions.review !== undefined]).toEqual([
-    "unpaid",
-    code === "FeeTooHigh",
-  ]);
+test("a retry by key keeps the maxInputValue", async () => {
+  const bubble = await confirmOffline({ maxInputValue: "3 MOB" });
+  await spendSmallOutputs();
+  await expect(reviewAgain(bubble)).rejects.toMatchObject({ code: "InsufficientFunds" });
+  expect(bubble.now?.status).toBe("unpaid");
+});
+
+test("a retry by key pays no more than the fee of its own review", async () => {
+  const bubble = await confirmOffline();
+  const again = await reviewAgain(bubble);
+  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+  void again.confirm();
+  await poll(() => bubble.now?.error?.code).toBe("FeeTooHigh");
+  expect([readView(bubble), ledger.proposed]).toEqual(["unpaid review cancel", []]);
 });
 
 /** Replaces the payer's outputs with one that is larger than any of them. */
@@ -258,58 +266,51 @@ async function spendSmallOutputs(): Promise<void> {
 
 test("a retry by key sends the merges that were reviewed", async () => {
   ledger.fund(alice!, Array<bigint>(4).fill(3n * MOB));
-  const bubble = await confirmOffline({}, { ...invoice, amount: "16 MOB" });
-  bubble.now.retry();
-  await poll(() => bubble.now.status).toBe("paid");
+  await retry(await confirmOffline({}, { ...invoice, amount: "16 MOB" }));
   expect(ledger.proposed).toHaveLength(2);
 });
 
-test("a merge that never left does not use up its approval", async () => {
+test("a merge that never left does not block the retry", async () => {
   ledger.fund(alice!, Array<bigint>(4).fill(3n * MOB));
   const failBuilds = () =>
     vi.spyOn(ledger, "provenTxOuts").mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
   const { bubble } = await confirm(failBuilds, {}, { ...invoice, amount: "16 MOB" });
-  await poll(() => bubble.now.error?.code).toBe("NodeUnavailable");
+  await poll(() => bubble.now?.error?.code).toBe("NodeUnavailable");
   vi.restoreAllMocks();
-  bubble.now.retry();
-  await poll(() => bubble.now.error?.code).not.toBe("NodeUnavailable");
-  await poll(() => bubble.now.status).not.toBe("pending");
-  expect(bubble.now.status).toBe("paid");
+  await retry(bubble);
+  await poll(() => readView(bubble)).toBe("paid");
 });
 
-test("a retry by key never skips `authorize`", async () => {
-  const bubble = await confirmOffline({ authorize: () => undefined });
-  expect(bubble.now.payment?.amount).toBe(MOB);
-  bubble.now.retry();
-  await poll(() => bubble.now.error?.message).toMatch(/cannot retry/);
-  expect([bubble.now.status, ledger.proposed]).toEqual(["unpaid", []]);
+test.each([
+  ["`authorize`", invoice, { authorize: async () => {} }],
+  ["a payee", [invoice, { ...invoice, to: stranger }], {}],
+])("a retry by key never skips %s", async (_name, payees, options) => {
+  const wallet = await openTab();
+  goOffline();
+  const saving = { ...options, idempotencyKey: key, savesCall: { merges: 0, onSaved() {} } };
+  await expect(wallet.pay(payees, saving)).rejects.toMatchObject({ code: "NodeUnavailable" });
+  const bubble = await mountBubble(wallet);
+  expect([readView(bubble), bubble.now?.amount === undefined]).toEqual(["unpaid cancel", false]);
 });
 
-test("only the ledger cancels a payment that never left, and a stop ends its retries in every tab", async () => {
+test("only the ledger cancels an order that never left, and a stop ends its retries in every tab", async () => {
   const bubble = await confirmOffline();
   const other = await mountBubble(await openTab());
+  const early = await reviewAgain(other);
   const outage = goOffline();
-  await expect(bubble.now.cancel()).rejects.toMatchObject({ code: "NodeUnavailable" });
-  other.now.retry();
-  await poll(() => other.now).toMatchObject({
-    status: "unpaid",
-    payment: { amount: MOB, isCancelRequested: true },
-  });
-  expect([other.now.isCancelled, ledger.proposed]).toEqual([false, []]);
-  expect(readBubble(other)).toEqual(["notSent", "cancel"]);
+  await expect(cancel(bubble)).rejects.toMatchObject({ code: "NodeUnavailable" });
+  await expect(early.confirm()).rejects.toThrow();
+  await poll(() => readView(other)).toBe("cancelling cancel");
+  expect([other.now?.amount?.value, ledger.proposed]).toEqual([MOB, []]);
   outage.mockRestore();
-  await poll(() => [bubble.now.isCancelled, other.now.isCancelled]).toEqual([true, true]);
+  await poll(() => [bubble, other].map(readView)).toEqual(["cancelled", "cancelled"]);
 });
-
-function readBubble({ now }: { readonly now: UsePaymentFlow }): string[] {
-  return [now.display.status, ...Object.keys(now.actions)];
-}
 
 /** Fails to send and to cancel a payment without a network, and closes its tab. */
 async function cancelOffline(): Promise<void> {
   const { wallet, bubble } = await confirm(goOffline);
-  await poll(() => bubble.now.status).toBe("unpaid");
-  await expect(bubble.now.cancel()).rejects.toMatchObject({ code: "NodeUnavailable" });
+  await poll(() => bubble.now?.status).toBe("unpaid");
+  await expect(cancel(bubble)).rejects.toMatchObject({ code: "NodeUnavailable" });
   bubble.unmount();
   await wallet.close();
   vi.restoreAllMocks();
@@ -320,13 +321,10 @@ test("two reloaded tabs resume a cancellation for one fee, and only within its l
   ledger.minimumFees = new Map([[0n, 26n * FEE]]);
   const wallet = await openTab();
   const bubbles = [await mountBubble(wallet), await mountBubble(await openTab())];
-  await poll(() => bubbles[0]?.now.display).toMatchObject({
-    status: "notSent",
-    error: { code: "FeeTooHigh" },
-  });
+  await poll(() => bubbles[0]?.now).toMatchObject({ status: "cancelling", error: { code: "FeeTooHigh" } });
   expect(ledger.proposed).toEqual([]);
   ledger.minimumFees = new Map([[0n, 25n * FEE]]);
-  await poll(() => bubbles.map(readBubble)).toEqual([["cancelled"], ["cancelled"]]);
+  await poll(() => bubbles.map(readView)).toEqual(["cancelled", "cancelled"]);
   expect((await wallet.sync()).balance().total).toBe(15n * MOB - 25n * FEE);
 });
 
@@ -339,38 +337,37 @@ test.each([
   await wallet[INTERNALS].stop(key);
   const bubble = await mountBubble(wallet);
   await wallet.cancel(key, { resumesCall: true });
-  expect([readBubble(bubble), ledger.proposed]).toEqual([["notSent", "cancel"], []]);
+  expect([readView(bubble), ledger.proposed]).toEqual(["unpaid cancel", []]);
+  expect((await wallet.history()).unfinished).toEqual([key]);
 });
 
 test("a new request ends a saved cancellation, even if the request fails", async () => {
   await cancelOffline();
   const wallet = await openTab();
+  const again = await review(wallet);
   goOffline();
   const bubble = await mountBubble(wallet);
-  expect(await wallet[INTERNALS].findNextStep(key)).toBe("resumeCancellation");
-  bubble.now.pay(invoice);
-  await poll(() => bubble.now.error).toBeDefined();
+  expect(readView(bubble)).toBe("cancelling cancel");
+  void again.confirm();
+  await poll(() => bubble.now).toMatchObject({ status: "unpaid", error: { code: "NodeUnavailable" } });
   expect(await wallet[INTERNALS].findNextStep(key)).toBeUndefined();
 });
 
 test("a submitted payment is cancelling until the resumed cancellation lands", async () => {
-  const { bubble } = await confirm(() => (ledger.fate = "forgotten"));
-  await poll(() => bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+  const { bubble } = await confirmForgotten();
   const outage = goOffline();
-  await expect(bubble.now.cancel()).rejects.toThrow();
-  await poll(() => [bubble.now.status, bubble.now.display.status]).toEqual(["unknown", "cancelling"]);
+  await expect(cancel(bubble)).rejects.toThrow();
+  await poll(() => readView(bubble)).toBe("cancelling cancel");
   ledger.fate = "appended";
   outage.mockRestore();
-  await poll(() => readBubble(bubble)).toEqual(["cancelled"]);
+  await poll(() => readView(bubble)).toBe("cancelled");
 });
 
 test.each([false, true])(
   "a payment that is stuck after a fee rise can be reviewed (reload: %s)",
   async (reloads) => {
     ledger.fund(stranger, Array<bigint>(20).fill(1n));
-    const large = { ...invoice, amount: "14 MOB" };
-    let { wallet, bubble } = await confirm(() => (ledger.fate = "forgotten"), {}, large);
-    await poll(() => bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+    let { wallet, bubble } = await confirmForgotten({ ...invoice, amount: "14 MOB" });
     ledger.minimumFees = new Map([[0n, 2n * FEE]]);
     ledger.fate = "appended";
     if (reloads) {
@@ -379,13 +376,13 @@ test.each([false, true])(
       wallet = await openTab();
       bubble = await mountBubble(wallet);
     }
-    await poll(() => readBubble(bubble)).toEqual(["pending", "review", "cancel"]);
+    await poll(() => readView(bubble)).toBe("pending review cancel");
     expect(await wallet.quote({ ...invoice, amount: "0.5 MOB" }).catch(describeError)).toMatch(/holding/);
     expect(await wallet.quote({ ...invoice, amount: "15 MOB" }).catch(describeError)).toMatch(/You need/);
-    bubble.now.actions.review?.();
-    await poll(() => bubble.now.quote?.fee.value).toBe(2n * FEE);
-    bubble.now.confirm();
-    await poll(() => readBubble(bubble)).toEqual(["paid"]);
+    const again = await reviewAgain(bubble);
+    expect(again.fee.value).toBe(2n * FEE);
+    await again.confirm();
+    await poll(() => readView(bubble)).toBe("paid");
     expect((await wallet.sync()).balance().total).toBe(MOB - 2n * FEE);
   },
 );
@@ -393,15 +390,14 @@ test.each([false, true])(
 /** Sends a payment that holds all outputs, doubles the fee, and returns the payment's bubble after a reload. */
 async function confirmStuck(amount = "14 MOB") {
   ledger.fund(stranger, Array<bigint>(20).fill(1n));
-  const first = await confirm(() => (ledger.fate = "forgotten"), {}, { ...invoice, amount });
-  await poll(() => first.bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+  const first = await confirmForgotten({ ...invoice, amount });
   first.bubble.unmount();
   await first.wallet.close();
   ledger.minimumFees = new Map([[0n, 2n * FEE]]);
   ledger.fate = "appended";
   const wallet = await openTab();
   const bubble = await mountBubble(wallet);
-  await poll(() => bubble.now.actions.review).toBeDefined();
+  await poll(() => bubble.now?.actions.review).toBeDefined();
   return { wallet, bubble };
 }
 
@@ -410,8 +406,7 @@ function expirePayments(): void {
 }
 
 test("a payment that untrusted nodes block shows the reason until it is paid", async () => {
-  const first = await confirm(() => (ledger.fate = "forgotten"));
-  await poll(() => first.bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+  const first = await confirmForgotten();
   first.bubble.unmount();
   await first.wallet.close();
   const propose = vi.spyOn(ledger, "propose").mockImplementation(async () => {
@@ -421,24 +416,19 @@ test("a payment that untrusted nodes block shows the reason until it is paid", a
   const bubble = await mountBubble(wallet);
   const blocked = { code: "OutcomeUnknown", cause: { code: "AttestationRefused" } };
   await expect((await wallet.payment(key))!.confirmed()).rejects.toMatchObject(blocked);
-  await poll(() => bubble.now.display.error).toMatchObject(blocked);
+  await poll(() => bubble.now?.error).toMatchObject(blocked);
   expect(bubble.now).toMatchObject({ status: "pending", error: blocked });
-  expect(describeError(bubble.now.display.error)).toMatch(/app update/);
+  expect(describeError(bubble.now?.error)).toMatch(/app update/);
   ledger.fate = "appended";
   propose.mockRestore();
-  await poll(() => bubble.now.status).toBe("paid");
-  expect(bubble.now.error).toBeUndefined();
+  await poll(() => bubble.now?.status).toBe("paid");
+  expect(bubble.now?.error).toBeUndefined();
 });
 
 describe("a stuck payment", () => {
   test("ends another review, which reports the held funds", async () => {
     const { wallet } = await confirmStuck();
-    const next = await mountBubble(wallet, createIdempotencyKey());
-    const quote = vi.spyOn(wallet, "quote");
-    next.now.review({ ...invoice, amount: "0.5 MOB" });
-    await poll(() => next.now.error !== undefined || quote.mock.calls.length > 1).toBe(true);
-    expect(describeError(next.now.error)).toMatch(/holding/);
-    expect(next.now.isReviewing).toBe(false);
+    expect(await wallet.review({ ...invoice, amount: "0.5 MOB" }).catch(describeError)).toMatch(/holding/);
   });
 
   test("can be reviewed in a tab that is not sending it", async () => {
@@ -446,46 +436,39 @@ describe("a stuck payment", () => {
     const other = await mountBubble(wallet);
     await confirmStuck();
     expect(await wallet[INTERNALS].findNextStep(key)).toBe("approveFee");
-    await poll(() => other.now.actions.review).toBeDefined();
-    other.now.actions.review?.();
-    await poll(() => other.now.quote).toBeDefined();
-    other.now.confirm();
-    await poll(() => readBubble(other)).toEqual(["paid"]);
+    await poll(() => other.now?.actions.review).toBeDefined();
+    await retry(other);
+    await poll(() => readView(other)).toBe("paid");
   });
 
-  test("drops the error of an offline review", async () => {
+  test("keeps its reason after an offline review, until it expires", async () => {
     const { wallet, bubble } = await confirmStuck();
     vi.spyOn(wallet, "quote").mockRejectedValueOnce(new SdkError("NodeUnavailable", "offline"));
-    bubble.now.actions.review?.();
-    await poll(() => bubble.now.display.error?.code).toBe("NodeUnavailable");
+    await expect(reviewAgain(bubble)).rejects.toMatchObject({ code: "NodeUnavailable" });
+    expect(bubble.now?.error?.code).toBe("FeeTooHigh");
     expirePayments();
-    await poll(() => bubble.now.status).toBe("unpaid");
-    expect(bubble.now.display.error).toBeUndefined();
-    bubble.now.retry();
-    await poll(() => bubble.now.display.error?.code).toBe("FeeTooHigh");
+    await poll(() => bubble.now?.status).toBe("unpaid");
+    expect(bubble.now?.error).toBeUndefined();
+    expect((await reviewAgain(bubble)).fee.value).toBe(2n * FEE);
   });
 
   test("sends no underpriced retry after a second fee rise", async () => {
     const { bubble } = await confirmStuck();
-    bubble.now.actions.review?.();
-    await poll(() => bubble.now.quote).toBeDefined();
+    const [first, second] = [await reviewAgain(bubble), await reviewAgain(bubble)];
     ledger.minimumFees = new Map([[0n, 3n * FEE]]);
-    bubble.now.confirm();
-    await poll(() => bubble.now.error).toBeDefined();
+    await expect(first.confirm()).rejects.toMatchObject({ cause: { code: "FeeTooHigh" } });
     expirePayments();
-    await poll(() => [bubble.now.status, bubble.now.error]).toEqual(["unpaid", undefined]);
+    await poll(() => [bubble.now?.status, bubble.now?.error]).toEqual(["unpaid", undefined]);
     const propose = vi.spyOn(ledger, "propose");
-    bubble.now.retry();
-    await poll(() => bubble.now.error).toBeDefined();
-    expect([bubble.now.error?.code, propose.mock.calls.length]).toEqual(["FeeTooHigh", 0]);
-    expect(readBubble(bubble)).toEqual(["unpaid", "review", "cancel"]);
+    void second.confirm();
+    await poll(() => bubble.now?.error).toBeDefined();
+    expect([bubble.now?.error?.code, propose.mock.calls.length]).toEqual(["FeeTooHigh", 0]);
+    expect(readView(bubble)).toBe("unpaid review cancel");
   });
 
   test("explains what to do if the balance cannot cover the new fee", async () => {
     const { bubble } = await confirmStuck("14.9996 MOB");
-    bubble.now.actions.review?.();
-    await poll(() => bubble.now.error).toBeDefined();
-    expect(describeError(bubble.now.display.error)).toMatch(/Add funds, or cancel/);
+    expect(await reviewAgain(bubble).catch(describeError)).toMatch(/Add funds, or cancel/);
   });
 });
 
@@ -497,7 +480,8 @@ describe("an offline cancellation", () => {
     ["useWallet", useOnlyWallet],
     ["useBalance", useBalance],
     ["useHistory", useHistory],
-    ["usePayment", (wallet) => usePayment(wallet, { idempotencyKey: "another" })],
+    ["usePayment", (wallet) => usePayment(wallet, "another")],
+    ["usePayment without an id", (wallet) => usePayment(wallet, undefined)],
   ])("resumes in %s alone after a reload and a failed read", async (_name, useHook) => {
     await cancelOffline();
     const wallet = await openTab();
@@ -507,11 +491,10 @@ describe("an offline cancellation", () => {
   });
 
   test.each([useBalance, useOnlyWallet])("outlives its bubble (%#)", async (useRoot) => {
-    const { wallet, bubble } = await confirm(() => (ledger.fate = "forgotten"));
+    const { wallet, bubble } = await confirmForgotten();
     mount(() => useRoot(wallet));
-    await poll(() => bubble.now.receipt && ledger.proposed.length).toBeTruthy();
     const outage = goOffline();
-    const cancelling = bubble.now.cancel();
+    const cancelling = cancel(bubble);
     bubble.unmount();
     await expect(cancelling).rejects.toThrow();
     ledger.fate = "appended";
@@ -533,30 +516,30 @@ describe("an offline cancellation", () => {
     }).toEqual([]);
   });
 
-  test("resumes in a hook without a key after a reload", async () => {
-    const { wallet, bubble } = await confirm(() => (ledger.fate = "forgotten"));
-    await poll(() => bubble.now.receipt && ledger.proposed.length).toBeTruthy();
+  test("is listed after a reload, and resumes in its row", async () => {
+    const { wallet, bubble } = await confirmForgotten();
     const outage = goOffline();
-    await expect(bubble.now.cancel()).rejects.toThrow();
+    await expect(cancel(bubble)).rejects.toThrow();
     bubble.unmount();
     await wallet.close();
     outage.mockRestore();
     ledger.fate = "appended";
     const reloaded = await openTab();
-    const form = mount(() => usePayment(reloaded));
-    expect(form.now.status).toBe("unknown");
-    await poll(() => readBubble(form)).toEqual(["cancelled"]);
+    expect((await reloaded.history()).unfinished).toEqual([key]);
+    const row = await mountBubble(reloaded);
+    await poll(() => readView(row)).toBe("cancelled");
+    expect((await reloaded.history()).unfinished).toEqual([]);
   });
 
   test("drops its error once it is submitted", async () => {
     const bubble = await confirmOffline();
     const outage = goOffline();
-    await expect(bubble.now.cancel()).rejects.toThrow();
-    await poll(() => bubble.now.display.error?.code).toBe("NodeUnavailable");
+    await expect(cancel(bubble)).rejects.toThrow();
+    await poll(() => bubble.now?.error?.code).toBe("NodeUnavailable");
     ledger.fate = "forgotten";
     outage.mockRestore();
     await poll(() => ledger.proposed.length).toBeGreaterThan(0);
-    await poll(() => bubble.now.display.error).toBeUndefined();
+    await poll(() => bubble.now?.error).toBeUndefined();
   });
 
   test("explains what to do if the balance cannot cover its fee", async () => {
@@ -564,23 +547,23 @@ describe("an offline cancellation", () => {
     ledger.fund(stranger, Array<bigint>(20).fill(1n));
     await payDirectly({ ...invoice, amount: "14.9996 MOB" });
     const bubble = await mountBubble(await openTab());
-    await poll(() => bubble.now.display.error).toBeDefined();
-    expect(describeError(bubble.now.display.error)).toMatch(/Add funds to finish canceling/);
+    await poll(() => bubble.now?.error).toBeDefined();
+    expect(describeError(bubble.now?.error)).toMatch(/Add funds to finish canceling/);
     ledger.fund(alice!, [MOB]);
-    await poll(() => readBubble(bubble)).toEqual(["cancelled"]);
+    await poll(() => readView(bubble)).toBe("cancelled");
   });
 });
 
 test.each(["paid", "cancelled"])(
-  "a bubble without its store is unknown until a sync shows %s",
+  "a bubble without its store is absent until a sync shows %s",
   async (state) => {
     const restored = await openTab(payerPhrase, memoryStore());
     const lost = await mountBubble(restored);
-    await poll(() => readBubble(lost)).toEqual(["unknown"]);
+    expect(readView(lost)).toBe("absent");
     const original = await confirmOffline();
-    await original.now.actions[state === "paid" ? "retry" : "cancel"]?.();
-    await poll(() => [lost, original].map(readBubble)).toEqual([[state], [state]]);
-    expect(lost.now.status).toBe("idle");
+    await (state === "paid" ? retry(original) : cancel(original));
+    await poll(() => [lost, original].map(readView)).toEqual([state, state]);
+    expect(lost.now?.amount).toBeUndefined();
 
     lost.unmount();
     original.unmount();
@@ -613,64 +596,65 @@ test("another tab shows a payment as unknown during its merges, and a stop there
   const { bubble, wallet } = await confirm(() => {}, {}, { ...invoice, amount: "16 MOB" });
   await poll(() => spy.mock.calls.length).toBe(1);
   await waitForPolls(wallet);
-  await poll(() => other.now.payment).toBeDefined();
-  expect(other.now.status).toBe("unknown");
+  await poll(() => other.now?.amount).toBeDefined();
+  expect(other.now?.status).toBe("unknown");
   await otherTab[INTERNALS].stop(key);
   release();
-  await poll(() => bubble.now.status).not.toBe("pending");
-  expect(bubble.now).toMatchObject({ status: "unpaid", payment: { isCancelRequested: true } });
-  expect(ledger.proposed).toHaveLength(1);
+  await poll(() => bubble.now?.status).not.toBe("pending");
+  expect([readView(bubble), ledger.proposed.length]).toEqual(["unpaid cancel", 1]);
 });
 
 test("a stalled call keeps its key unknown, and does not pay once another tab has shown it as unpaid", async () => {
-  const prompt = Promise.withResolvers<void>();
-  const authorize = vi.fn(() => prompt.promise);
-  const [other, third] = [await mountBubble(await openTab()), await mountBubble(await openTab())];
-  const { bubble } = await confirm(() => {}, { authorize });
-  await poll(() => authorize.mock.calls.length).toBe(1);
-  await poll(() => other.now.status).toBe("unknown");
-  other.now.pay({ ...invoice, amount: "2 MOB" });
-  await poll(() => other.now.error?.code).toBe("IdempotencyKeyReused");
-  await poll(() => third.now.status).toBe("unknown");
+  const [otherTab, thirdTab] = [await openTab(), await openTab()];
+  const [other, third] = [await mountBubble(otherTab), await mountBubble(thirdTab)];
+  const [edited, equal] = [await review(otherTab, { ...invoice, amount: "2 MOB" }), await review(thirdTab)];
+  const resumed = Promise.withResolvers<void>();
+  const read = ledger.provenTxOuts.bind(ledger);
+  const stall = vi.fn((indices: Parameters<typeof read>[0]) => resumed.promise.then(() => read(indices)));
+  const { bubble } = await confirm(() => vi.spyOn(ledger, "provenTxOuts").mockImplementation(stall));
+  await poll(() => stall.mock.calls.length).toBeGreaterThan(0);
+  await poll(() => other.now?.status).toBe("unknown");
+  void edited.confirm();
+  await poll(() => other.now?.error?.code).toBe("IdempotencyKeyReused");
+  await poll(() => third.now?.status).toBe("unknown");
   goOffline();
-  third.now.pay(invoice);
-  await poll(() => third.now.error?.code).toBe("NodeUnavailable");
-  expect(third.now.status).toBe("unknown");
+  void equal.confirm();
+  await poll(() => third.now?.error?.code).toBe("NodeUnavailable");
+  expect(third.now?.status).toBe("unknown");
   vi.restoreAllMocks();
   vi.spyOn(wallClock, "now").mockReturnValue(Date.now() + 61_000);
-  await poll(() => [third.now.status, other.now.status]).toEqual(["unpaid", "unpaid"]);
-  expect(other.now.error).toBeUndefined();
-  prompt.resolve();
-  await poll(() => bubble.now.status).not.toBe("pending");
-  expect([describeError(bubble.now.error), ledger.proposed]).toEqual(["This payment was interrupted.", []]);
+  await poll(() => [third.now?.status, other.now?.status]).toEqual(["unpaid", "unpaid"]);
+  expect(other.now?.error).toBeUndefined();
+  resumed.resolve();
+  await poll(() => bubble.now?.status).not.toBe("pending");
+  expect([describeError(bubble.now?.error), ledger.proposed]).toEqual(["This payment was interrupted.", []]);
 });
 
 test("a retry pays the amount that the bubble shows", async () => {
-  const other = await mountBubble(await openTab());
+  const edited = await review(await openTab(), { ...invoice, amount: "2 MOB" });
   const { bubble } = await confirm(goOffline);
-  await poll(() => [bubble.now.status, other.now.status]).toEqual(["unpaid", "unpaid"]);
-  other.now.pay({ ...invoice, amount: "2 MOB" });
-  await poll(() => bubble.now).toMatchObject({ status: "unpaid", payment: { amount: 2n * MOB } });
+  await poll(() => bubble.now?.status).toBe("unpaid");
+  void edited.confirm();
+  await poll(() => bubble.now).toMatchObject({ status: "unpaid", amount: { value: 2n * MOB } });
   vi.restoreAllMocks();
-  bubble.now.retry();
-  await poll(() => bubble.now.status).toBe("paid");
-  expect(bubble.now.payment?.amount).toBe(2n * MOB);
+  expect(await retry(bubble)).toMatchObject({ outcome: "paid", amount: 2n * MOB });
 });
 
 test.each([
-  ["cancelled", { status: "unpaid", isCancelled: true }],
-  ["paid other terms", { status: "unknown", isCancelled: false }],
+  ["cancelled", "cancelled"],
+  ["paid other terms", "unknown cancel"],
 ])("a reload remembers that another device has %s", async (what, expected) => {
-  const bubble = await confirmOffline();
+  const again = await reviewAgain(await confirmOffline());
   const device = await openTab(payerPhrase, memoryStore());
   if (what === "cancelled") {
     await device.prepare(invoice, { idempotencyKey: key });
     await device.transaction(key);
     await device.cancel(key);
   } else await (await device.pay({ ...invoice, amount: "2 MOB" }, { idempotencyKey: key })).confirmed();
-  bubble.now.retry();
-  await poll(() => bubble.now.error?.code).toBe("IdempotencyKeyReused");
-  expect((await mountBubble(await openTab())).now).toMatchObject(expected);
+  await expect(again.confirm()).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
+  const reloaded = await openTab();
+  expect(readView(await mountBubble(reloaded))).toBe(expected);
+  expect((await reloaded.history()).unfinished).toEqual([]);
 });
 
 test("a bubble shows another tab's payment while its own sync is stalled", async () => {
@@ -678,7 +662,7 @@ test("a bubble shows another tab's payment while its own sync is stalled", async
   vi.spyOn(wallet, "sync").mockReturnValue(new Promise(() => {}));
   const bubble = await mountBubble(wallet);
   await confirm(() => {});
-  await poll(() => bubble.now.status).toBe("paid");
+  await poll(() => bubble.now?.status).toBe("paid");
 });
 
 test("bubbles read the wallet only if their own key changes, in any tab", async () => {
@@ -695,7 +679,7 @@ test("bubbles read the wallet only if their own key changes, in any tab", async 
   expect(payment.mock.calls).toEqual([]);
 
   await (await other.pay(invoice, { idempotencyKey: key })).confirmed();
-  await poll(() => idle.now.status).toBe("paid");
+  await poll(() => idle.now?.status).toBe("paid");
   expect(new Set(payment.mock.calls.flat())).toEqual(new Set([key]));
   expect(settled.renders).toHaveLength(renders);
 });
@@ -714,7 +698,7 @@ test("a bubble notices a change that many later ones have displaced", async () =
   await other.discard(unsent.id);
   for (let i = 0; i < 16; i++)
     await other.discard((await other.prepare(invoice, { idempotencyKey: unsent.id })).id);
-  expect(bubble.now.status).toBe("idle");
+  expect(bubble.now?.status).toBe("absent");
   suspended.resolve();
-  await poll(() => bubble.now.status).toBe("paid");
+  await poll(() => bubble.now?.status).toBe("paid");
 });

@@ -1,16 +1,18 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
-import { memoryStore } from "@mobilecoin-ts/sdk";
+import { memoryStore, type Payee, SdkError } from "@mobilecoin-ts/sdk";
 import { describeError, INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
-import { createIdempotencyKey, mainnet, openWallet } from "@mobilecoin-ts/sdk/worker";
+import { createIdempotencyKey, mainnet, openWallet, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { serveWallets } from "@mobilecoin-ts/sdk/worker/serve";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { useBalance, useHistory, usePayment, useWallet } from "./index.ts";
 import { mount, removeWindow } from "./testing/mount.ts";
+import { cancel, readView, retry, reviewAgain } from "./testing/views.ts";
 
 const MOB = 10n ** 12n;
+const FEE = 400_000_000n;
 const mnemonic = generateMnemonic();
 const alice = AccountKey.fromMnemonic(mnemonic).defaultSubaddress;
 const invoice = { to: AccountKey.random().defaultSubaddress, amount: "1 MOB" };
@@ -29,10 +31,10 @@ beforeEach(() => {
   switchDevice();
 });
 
-/** Makes later wallets use a new worker with an empty store. */
-function switchDevice() {
+/** Makes later wallets use a new worker with an empty store, unless one is specified. */
+function switchDevice(store = memoryStore()) {
   const { port1, port2 } = new MessageChannel();
-  serveWallets({ network: ledger, store: memoryStore() }, port2);
+  serveWallets({ network: ledger, store }, port2);
   port2.start();
   worker = port1;
   onTestFinished(() => port1.close());
@@ -40,35 +42,59 @@ function switchDevice() {
 
 afterAll(removeWindow);
 
-function useApp(account = mnemonic, idempotencyKey?: string) {
+function useApp(account = mnemonic, id?: string) {
   const opened = useWallet(() => open(account), [account]);
   const { wallet } = opened;
   return {
     ...opened,
     funds: useBalance(wallet),
     history: useHistory(wallet, { pageSize: 2 }),
-    send: usePayment(wallet, { idempotencyKey }),
+    payment: usePayment(wallet, id),
   };
 }
 
-async function mountApp(idempotencyKey?: string) {
-  const app = mount(() => useApp(mnemonic, idempotencyKey));
+async function mountApp(id?: string) {
+  const app = mount(() => useApp(mnemonic, id));
   await poll(() => app.now.history.entries).toBeDefined();
   return app;
 }
 
+async function openSynced(account = mnemonic) {
+  const wallet = await open(account);
+  onTestFinished(() => wallet.close());
+  await wallet.sync();
+  return wallet;
+}
+
+async function mountView(wallet: PageWallet, id: string) {
+  const view = mount(() => usePayment(wallet, id));
+  await poll(() => view.now).toBeDefined();
+  return view;
+}
+
+/** Reviews a payment, mounts its view, and confirms it without waiting for the result. */
+async function send(wallet: PageWallet, payee: Payee = invoice, idempotencyKey?: string) {
+  const review = await wallet.review(payee, idempotencyKey === undefined ? {} : { idempotencyKey });
+  const view = await mountView(wallet, review.id);
+  return { review, view, id: review.id, paying: review.confirm() };
+}
+
+function goOffline() {
+  return vi.spyOn(ledger, "networkState").mockRejectedValue(new SdkError("NodeUnavailable", "offline"));
+}
+
 test("server rendering opens no wallet", async () => {
   function Page() {
-    const { status, funds, history, send } = useApp();
-    return `${status} ${funds.balance} ${history.entries} ${send.status}`;
+    const { status, funds, history, payment } = useApp(mnemonic, "order-1");
+    return `${status} ${funds.balance} ${history.entries} ${payment}`;
   }
-  expect(await renderToString(createElement(Page))).toBe("opening undefined undefined idle");
+  expect(await renderToString(createElement(Page))).toBe("opening undefined undefined undefined");
   expect(open).not.toHaveBeenCalled();
 });
 
 test("StrictMode opens one wallet, and another account never shows its balance", async () => {
   let account = mnemonic;
-  const app = mount(() => useApp(account));
+  const app = mount(() => useApp(account, "order-1"));
   await poll(() => app.now.funds.balance?.total.value).toBe(15n * MOB);
   expect(open).toHaveBeenCalledTimes(1);
   const first = app.now.wallet!;
@@ -76,9 +102,8 @@ test("StrictMode opens one wallet, and another account never shows its balance",
   app.renders.length = 0;
   app.render();
   await poll(() => app.now.status).toBe("error");
-  expect(app.renders.filter(({ wallet, funds }) => wallet || funds.balance)).toEqual([]);
+  expect(app.renders.filter(({ wallet, funds, payment }) => wallet || funds.balance || payment)).toEqual([]);
   await expect(first.sync()).rejects.toThrow("closed");
-  expect(() => app.now.send.pay(invoice)).toThrow("not open");
   app.now.retry();
   await poll(() => open.mock.calls.length).toBe(3);
 });
@@ -136,6 +161,28 @@ test("a reopened wallet does not show its stored balance of 0 before it has sync
   ).toEqual([]);
 });
 
+test("a reopened wallet shows its stored balance as lagging until it has synced", async () => {
+  await (await openSynced()).close();
+  const outage = goOffline();
+  await using wallet = await open(mnemonic);
+  const offline = mount(() => useBalance(wallet));
+  await poll(() => offline.now.error).toBeDefined();
+  expect(offline.now).toMatchObject({ balance: { total: { value: 15n * MOB } }, isLagging: true });
+  offline.unmount();
+  outage.mockRestore();
+  const online = mount(() => useBalance(wallet));
+  await poll(() => online.now).toMatchObject({ balance: { total: { value: 15n * MOB } }, isLagging: false });
+});
+
+test("a balance that is mounted after a payment does not wait for a sync to include it", async () => {
+  const wallet = await openSynced();
+  await (await wallet.review(invoice)).confirm();
+  await wallet.sync();
+  vi.spyOn(ledger, "networkState").mockReturnValue(new Promise(() => {}));
+  const funds = mount(() => useBalance(wallet));
+  await poll(() => funds.now.balance?.total.value).toBe(14n * MOB - FEE);
+});
+
 test("paging loses and repeats nothing while new entries arrive", async () => {
   const app = await mountApp();
   const listIds = () => app.now.history.entries?.map(({ id }) => id);
@@ -151,99 +198,155 @@ test("paging loses and repeats nothing while new entries arrive", async () => {
   expect(app.now.history.hasMore).toBe(false);
 });
 
-test("double clicks and a remounted form pay once, until a new key is passed", async () => {
+test("double clicks and a remounted form pay once, until the user allows a repeat", async () => {
   await using wallet = await open(mnemonic);
-  const first = mount(() => usePayment(wallet));
-  first.now.pay({ ...invoice, to: "ann" });
-  await poll(() => first.now.status).toBe("unpaid");
-  expect(first.now.actions).toEqual({});
+  await expect(wallet.review({ ...invoice, to: "ann" })).rejects.toThrow();
   const pay = vi.spyOn(wallet, "pay");
-  first.now.pay(invoice);
-  first.now.pay(invoice);
-  first.unmount();
-  const form = mount(() => usePayment(wallet));
-  form.now.reset();
-  form.now.pay(invoice);
-  await poll(() => form.now.status).toBe("paid");
-  form.now.pay(invoice);
+  const first = await send(wallet);
+  void first.review.confirm();
+  first.view.unmount();
+  const form = await mountView(wallet, first.id);
+  void first.review.confirm();
+  await poll(() => readView(form)).toBe("paid");
+  await first.review.confirm();
   expect(pay).toHaveBeenCalledTimes(1);
-  form.now.reset();
-  form.now.pay(invoice);
-  await poll(() => form.now.error).toMatchObject({ code: "RepeatedPayment" });
-  form.now.pay(invoice, { idempotencyKey: createIdempotencyKey() });
-  await poll(countPayments).toBe(2n);
+  const again = await send(wallet);
+  await poll(() => again.view.now?.error).toBe(again.review.warning);
+  expect([again.review.warning !== undefined, await countPayments()]).toEqual([true, 1n]);
+  await again.review.confirm({ allowRepeat: true });
+  expect(await countPayments()).toBe(2n);
 });
 
-test.each(["pay", "retry", "reload"])("an unknown outcome keeps its key: %s", async (action) => {
-  let app = await mountApp();
+test("a screen that confirms after another one has paid sends its own payment, and shows only that", async () => {
+  const wallet = await openSynced();
+  const first = await send(wallet);
+  await poll(() => readView(first.view)).toBe("paid");
+  first.view.unmount();
+  const topUp = { to: AccountKey.random().defaultSubaddress, amount: "5 MOB" };
+  const review = await wallet.review(topUp);
+  let { id } = first;
+  const screen = mount(() => usePayment(wallet, id));
+  await poll(() => readView(screen)).toBe("paid");
+  ({ id } = review);
+  screen.renders.length = 0;
+  screen.render();
+  await poll(() => readView(screen)).toBe("absent");
+  expect(screen.renders.filter((view) => view !== undefined && view.id !== id)).toEqual([]);
+  await review.confirm();
+  await poll(() => screen.now).toMatchObject({ status: "paid", recipients: [String(topUp.to)] });
+  expect((await wallet.sync()).balance().total).toBe(9n * MOB - 2n * FEE);
+});
+
+test.each(["online", "offline", "offline without synced state"])(
+  "a failed payment is listed after a reload that is %s, and can be sent from its row",
+  async (condition) => {
+    const store = memoryStore();
+    switchDevice(store);
+    const before = await openSynced();
+    const review = await before.review(invoice);
+    let outage = goOffline();
+    await expect(review.confirm()).rejects.toMatchObject({ code: "NodeUnavailable" });
+    outage.mockRestore();
+    await before.close();
+
+    switchDevice(store);
+    if (condition !== "online") outage = goOffline();
+    await using wallet = await open(mnemonic);
+    if (condition === "offline without synced state")
+      vi.spyOn(wallet.snapshot, "blockCount", "get").mockReturnValue(0n);
+    const history = mount(() => useHistory(wallet));
+    await poll(() => history.now.unfinished).toEqual([review.id]);
+    const row = await mountView(wallet, review.id);
+    expect([readView(row), row.now?.amount?.value]).toEqual(["unpaid review cancel", MOB]);
+    vi.restoreAllMocks();
+    await retry(row);
+    await wallet.sync();
+    await poll(() => history.now).toMatchObject({ unfinished: [] });
+    await poll(() => history.now.entries?.[0]?.paymentId).toBe(review.id);
+  },
+);
+
+test("unfinished payments are listed newest first, with or without a review, until they are given up", async () => {
+  const wallet = await openSynced();
+  const history = mount(() => useHistory(wallet));
+  ledger.fate = "forgotten";
+  const direct = await wallet.pay({ ...invoice, amount: "2 MOB" });
+  const review = await wallet.review(invoice);
+  const outage = goOffline();
+  await expect(review.confirm()).rejects.toThrow();
+  outage.mockRestore();
+  const latest = await wallet.pay({ ...invoice, amount: "0.5 MOB" });
+  await poll(() => history.now.unfinished).toEqual([latest.id, review.id, direct.id]);
+  const row = await mountView(wallet, review.id);
+  expect(row.now?.error?.code).toBe("NodeUnavailable");
+  await cancel(row);
+  await poll(() => history.now.unfinished).toEqual([latest.id, direct.id]);
+  await poll(() => [readView(row), row.now?.error]).toEqual(["unpaid", undefined]);
+});
+
+test.each(["review", "action", "reload"])("an unknown outcome keeps its key: %s", async (action) => {
+  let wallet = await openSynced();
   ledger.fate = "rejected";
-  app.now.send.pay(invoice);
-  await poll(() => app.now.send.status).toBe("unknown");
-  const { id } = app.now.send.payment!;
-  app.now.send.reset();
-  app.now.send.pay({ ...invoice, amount: "2 MOB" });
-  await poll(() => app.now.send).toMatchObject({
-    status: "unknown",
-    error: { code: "IdempotencyKeyReused" },
+  let { id, view } = await send(wallet);
+  await poll(() => readView(view)).toBe("unknown review cancel");
+  await expect(send(wallet, { ...invoice, amount: "2 MOB" }, id)).rejects.toMatchObject({
+    code: "IdempotencyKeyReused",
   });
   if (action === "reload") {
-    app.unmount();
-    app = await mountApp();
+    view.unmount();
+    await wallet.close();
+    wallet = await openSynced();
+    expect((await wallet.history()).unfinished).toEqual([id]);
+    view = await mountView(wallet, id);
   }
   ledger.fate = "appended";
-  if (action === "pay") app.now.send.pay(invoice);
-  else app.now.send.retry();
-  await poll(() => app.now.send).toMatchObject({
-    status: "paid",
-    payment: { id, amount: MOB },
-    error: undefined,
-  });
+  await (action === "review" ? send(wallet, invoice, id) : retry(view));
+  await poll(() => view.now).toMatchObject({ id, status: "paid", amount: { value: MOB }, error: undefined });
   expect(await countPayments()).toBe(1n);
 });
 
-test("retry does not request a payment that was stopped", async () => {
-  const app = await mountApp("order-1");
+test("a payment that was stopped offers no review", async () => {
+  const wallet = await openSynced();
   ledger.fate = "forgotten";
-  app.now.send.pay(invoice);
+  const { view } = await send(wallet, invoice, "order-1");
   await poll(() => ledger.proposed.length).toBeGreaterThan(0);
-  await app.now.wallet![INTERNALS].stop("order-1");
-  await poll(() => app.now.send).toMatchObject({ status: "unknown", payment: { isCancelRequested: true } });
-  const pay = vi.spyOn(app.now.wallet!, "pay");
-  app.now.send.retry();
-  expect(pay).not.toHaveBeenCalled();
+  await wallet[INTERNALS].stop("order-1");
+  await poll(() => readView(view)).toBe("unknown cancel");
 });
 
 test.each([false, true])("a reload resumes a pending payment (stored key: %s)", async (hasKey) => {
-  const key = hasKey ? createIdempotencyKey() : undefined;
-  const before = await mountApp(key);
+  const before = await mountApp();
   ledger.fate = "forgotten";
-  before.now.send.pay(invoice);
+  const { id, view } = await send(before.now.wallet!, invoice, hasKey ? createIdempotencyKey() : undefined);
   await poll(() => ledger.proposed.length).toBeGreaterThan(0);
+  view.unmount();
   before.unmount();
-  const app = await mountApp(key);
-  await poll(() => app.now.send.status).toBe("pending");
-  app.now.send.pay(invoice);
+  const app = await mountApp(id);
+  await poll(() => [app.now.payment?.status, app.now.history.unfinished]).toEqual(["pending", [id]]);
+  await send(app.now.wallet!, invoice, hasKey ? id : undefined);
   ledger.fate = "appended";
   await ledger.propose(ledger.proposed[0]!);
   await app.now.wallet!.sync();
-  await poll(() => app.now.send.status).toBe("paid");
+  await poll(() => app.now.payment?.status).toBe("paid");
   expect((await app.now.wallet!.payments()).payments).toHaveLength(1);
 });
 
-test.each(["paid", "unpaid"])("an earlier error is cleared when the payment becomes %s", async (status) => {
-  const app = await mountApp();
-  ledger.fate = "rejected";
-  app.now.send.pay(invoice);
-  await poll(() => app.now.send.status).toBe("unknown");
-  app.now.send.pay({ ...invoice, amount: "2 MOB" });
-  await poll(() => app.now.send.error?.code).toBe("IdempotencyKeyReused");
-  ledger.fate = "appended";
-  if (status === "paid") await ledger.propose(ledger.proposed[0]!);
-  else await app.now.wallet!.cancel(app.now.send.payment!.id);
-  await app.now.wallet!.sync();
-  await poll(() => app.now.send.status).toBe(status);
-  expect(app.now.send.error).toBeUndefined();
-});
+test.each(["paid", "cancelled", "unpaid"])(
+  "an earlier error is cleared when the payment becomes %s",
+  async (status) => {
+    const wallet = await openSynced();
+    ledger.fate = "rejected";
+    const { id, view } = await send(wallet);
+    await poll(() => view.now).toMatchObject({ status: "unknown", error: { code: "Rejected" } });
+    ledger.fate = "appended";
+    if (status === "paid") await ledger.propose(ledger.proposed[0]!);
+    else if (status === "cancelled") await wallet.cancel(id);
+    else for (let i = 0; i < 60; i++) ledger.fund(invoice.to, [1n]);
+    await wallet.sync();
+    await poll(() => view.now?.status).toBe(status);
+    expect(view.now?.error).toBeUndefined();
+  },
+);
 
 test.each([false, true])(
   "an order that another device has paid is never unpaid (prepared: %s)",
@@ -251,55 +354,51 @@ test.each([false, true])(
     const idempotencyKey = createIdempotencyKey();
     await using other = await open(mnemonic);
     switchDevice();
-    const app = await mountApp(idempotencyKey);
-    if (isPrepared) await app.now.wallet!.prepare(invoice, { idempotencyKey });
+    const wallet = await openSynced();
+    const stale = await wallet.review({ ...invoice, amount: "1.1 MOB" }, { idempotencyKey });
+    if (isPrepared) await wallet.prepare(invoice, { idempotencyKey });
     await (await other.pay(invoice, { idempotencyKey })).confirmed();
-    for (const mistake of [{ amount: "1.1 MOB" }, { to: "ann" }]) {
-      const previous = app.now.send.error;
-      app.now.send.pay({ ...invoice, ...mistake });
-      await poll(() => app.now.send.error ?? previous).not.toBe(previous);
-      expect(app.now.send.status).not.toBe("unpaid");
-    }
-    app.now.send.pay(invoice);
-    await poll(() => app.now.send.status).toBe("paid");
-    expect(await countPayments()).toBe(1n);
+    await wallet.sync();
+    const view = await mountView(wallet, idempotencyKey);
+    await expect(stale.confirm()).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
+    for (const mistake of [{ amount: "1.1 MOB" }, { to: "ann" }])
+      await expect(wallet.review({ ...invoice, ...mistake }, { idempotencyKey })).rejects.toThrow();
+    const { review, paying } = await send(wallet, invoice, idempotencyKey);
+    await paying;
+    await poll(() => readView(view)).toBe("paid");
+    expect(view.renders.map((shown) => shown?.status)).not.toContain("unpaid");
+    expect([review.isPaid, await countPayments()]).toEqual([true, 1n]);
   },
 );
 
-async function openSynced(account: string) {
-  const wallet = await open(account);
-  onTestFinished(() => wallet.close());
-  await wallet.sync();
-  return wallet;
-}
-
-test("confirm pays the last review once, and the key returns the receipt after a restart", async () => {
-  const key = createIdempotencyKey();
-  const app = await mountApp(key);
-  app.now.send.review({ ...invoice, amount: "99 MOB" });
-  await poll(() => app.now.send.error?.code).toBe("InsufficientFunds");
-  app.now.send.review({ ...invoice, amount: "2 MOB" });
-  app.now.send.confirm();
-  app.now.send.review(invoice);
-  await poll(() => app.now.send.quote).toBeDefined();
-  expect(app.now.send).toMatchObject({ status: "idle", error: undefined, receipt: undefined });
-  expect(app.now.send.quote?.total).toEqual({ value: MOB + 400_000_000n, tokenId: 0n });
-  app.now.send.confirm();
-  app.now.send.confirm();
-  await poll(() => app.now.send.status === "paid" && app.now.send.receipt).toBeTypeOf("string");
-  expect([await countPayments(), app.now.send.payment?.amount]).toEqual([1n, MOB]);
+test("only the confirmed review pays, once, and the key returns the receipt after a restart", async () => {
+  const options = { idempotencyKey: createIdempotencyKey() };
+  const app = await mountApp(options.idempotencyKey);
+  const wallet = app.now.wallet!;
+  await expect(wallet.review({ ...invoice, amount: "99 MOB" }, options)).rejects.toMatchObject({
+    code: "InsufficientFunds",
+  });
+  await wallet.review({ ...invoice, amount: "2 MOB" }, options);
+  const review = await wallet.review(invoice, options);
+  await poll(() => app.now.payment).toMatchObject({ status: "absent", error: undefined, receipt: undefined });
+  expect(review.total).toEqual({ value: MOB + FEE, tokenId: 0n });
+  void review.confirm();
+  void review.confirm();
+  await poll(() => app.now.payment).toMatchObject({ status: "paid", receipt: expect.any(String) });
+  const { amount, receipt } = app.now.payment!;
+  expect([await countPayments(), amount?.value]).toEqual([1n, MOB]);
   app.unmount();
-  const restarted = await mountApp(key);
-  await poll(() => restarted.now.send.receipt).toBe(app.now.send.receipt);
+  const restarted = await mountApp(options.idempotencyKey);
+  await poll(() => restarted.now.payment?.receipt).toBe(receipt);
 });
 
 test("confirm never pays more than the reviewed fee", async () => {
-  const app = await mountApp();
-  app.now.send.review(invoice);
-  await poll(() => app.now.send.quote).toBeDefined();
+  const wallet = await openSynced();
+  const review = await wallet.review(invoice);
+  const view = await mountView(wallet, review.id);
   ledger.minimumFees = new Map([[0n, 500_000_000n]]);
-  app.now.send.confirm();
-  await poll(() => app.now.send.error !== undefined || app.now.send.status === "paid").toBe(true);
+  void review.confirm();
+  await poll(() => view.now?.error?.code ?? view.now?.status).toBe("FeeTooHigh");
   expect(await countPayments()).toBe(0n);
 });
 
@@ -327,239 +426,212 @@ test("the history follows the contact's name", async () => {
 });
 
 test("the receipt is available while the node has not responded", async () => {
-  const app = await mountApp();
   const { promise, resolve } = Promise.withResolvers<void>();
   const propose = ledger.propose.bind(ledger);
   vi.spyOn(ledger, "propose").mockImplementation((tx) => promise.then(() => propose(tx)));
-  app.now.send.pay(invoice);
-  await poll(() => app.now.send.receipt).toBeDefined();
-  expect(app.now.send.status).toBe("pending");
+  const { view } = await send(await openSynced());
+  await poll(() => view.now?.receipt).toBeDefined();
+  expect(view.now?.status).toBe("pending");
   resolve();
-  await poll(() => app.now.send.status).toBe("paid");
+  await poll(() => readView(view)).toBe("paid");
 });
 
 test.each([
-  ["1 MOB", { quote: { amount: { value: MOB } }, error: undefined }],
-  ["3 MOB", { quote: undefined, error: { code: "InsufficientFunds" } }],
+  ["1 MOB", { amount: { value: MOB } }],
+  ["3 MOB", { code: "InsufficientFunds" }],
 ])("a review of %s waits for the change of a pending payment", async (amount, result) => {
-  const app = await mountApp("second");
-  const wallet = app.now.wallet!;
+  const wallet = await openSynced();
   ledger.fund(invoice.to, Array<bigint>(20).fill(1n));
   ledger.fate = "forgotten";
   await wallet.pay({ ...invoice, amount: "13 MOB" });
-  app.now.send.review({ ...invoice, amount: "99 MOB" });
-  await poll(() => app.now.send.error?.code).toBe("InsufficientFunds");
-  app.now.send.review({ ...invoice, amount });
-  await expect(wallet.quote(invoice)).rejects.toMatchObject({ code: "InsufficientFunds" });
-  app.render();
-  expect(app.now.send).toMatchObject({ isReviewing: true, error: undefined });
-  await poll(() => app.now.send.display.error).toMatchObject({ data: { reserved: expect.any(BigInt) } });
+  await expect(wallet.review({ ...invoice, amount: "99 MOB" })).rejects.toMatchObject({
+    code: "InsufficientFunds",
+  });
+  const quote = vi.spyOn(wallet, "quote");
+  const onEnd = vi.fn((ended: unknown) => ended);
+  const review = wallet.review({ ...invoice, amount }).then(onEnd, onEnd);
+  await poll(() => quote.mock.settledResults[0]?.type).toBe("rejected");
+  await expect(wallet.quote(invoice)).rejects.toMatchObject({ data: { reserved: expect.any(BigInt) } });
+  // 3 MOB exceeds the change, which the wallet's total does not show yet.
+  expect(onEnd).not.toHaveBeenCalled();
   ledger.fate = "appended";
   await ledger.propose(ledger.proposed[0]!);
   await wallet.sync();
-  await poll(() => app.now.send.isReviewing).toBe(false);
-  expect(app.now.send).toMatchObject(result);
+  expect(await review).toMatchObject(result);
 });
 
 test("an eUSD payment can be cancelled, and another device that tries to pay it reports that", async () => {
   ledger.minimumFees = new Map([...ledger.minimumFees, [1n, 2_560n]]);
   ledger.fund(alice, [50_000_000n], 1n);
-  const [key, payee] = [createIdempotencyKey(), { ...invoice, amount: "5 eUSD" }];
-  const app = await mountApp(key);
-  ledger.fate = "rejected";
-  app.now.send.pay(payee);
-  await poll(() => app.now.send.status).toBe("unknown");
-  expect(app.now.send.isCancelled).toBe(false);
-  ledger.fate = "appended";
-  await app.now.send.cancel();
-  await poll(() => app.now.send.isCancelled).toBe(true);
-
+  const [idempotencyKey, payee] = [createIdempotencyKey(), { ...invoice, amount: "5 eUSD" }];
+  const wallet = await openSynced();
   switchDevice();
-  const other = await mountApp(key);
-  other.now.send.pay(payee);
-  await poll(() => other.now.send.error).toBeDefined();
-  expect(other.now.send).toMatchObject({ status: "unpaid", isCancelled: true });
+  const other = await openSynced();
+  const stale = await other.review(payee, { idempotencyKey });
+  ledger.fate = "rejected";
+  const { view } = await send(wallet, payee, idempotencyKey);
+  await poll(() => readView(view)).toBe("unknown review cancel");
+  ledger.fate = "appended";
+  await cancel(view);
+  await poll(() => readView(view)).toBe("cancelled");
+
+  await expect(stale.confirm()).rejects.toMatchObject({ code: "IdempotencyKeyReused" });
+  expect(readView(await mountView(other, idempotencyKey))).toBe("cancelled");
 });
 
-test("confirm sends the merges that its quote includes, and pay sends none", async () => {
+test("confirm sends the merges that its review includes, and pay sends none", async () => {
   ledger.fund(alice, Array<bigint>(4).fill(3n * MOB));
-  const app = await mountApp();
+  const wallet = await openSynced();
   // This ledger has ring members for only four inputs.
   const payee = { ...invoice, amount: "16 MOB" };
-  app.now.send.pay(payee);
-  await poll(() => app.now.send.error?.code).toBe("WouldNeedDefragmentation");
-  app.now.send.review(payee);
-  await poll(() => app.now.send.quote).toBeDefined();
-  const { fee, total } = app.now.send.quote!;
-  expect([fee.value, total.value]).toEqual([800_000_000n, 16n * MOB + 800_000_000n]);
-  app.now.send.confirm();
-  await poll(() => app.now.send.status).toBe("paid");
-  expect((await app.now.wallet!.sync()).balance().total).toBe(27n * MOB - total.value);
+  await expect(wallet.pay(payee)).rejects.toMatchObject({ code: "WouldNeedDefragmentation" });
+  const { review, view } = await send(wallet, payee);
+  expect([review.fee.value, review.total.value]).toEqual([2n * FEE, 16n * MOB + 2n * FEE]);
+  await poll(() => readView(view)).toBe("paid");
+  expect((await wallet.sync()).balance().total).toBe(27n * MOB - review.total.value);
 });
 
 test.each([{ from: 0n }, { maxInputValue: "3 MOB" }])(
   "a review restricted by %o merges nothing",
   async (options) => {
     ledger.fund(alice, Array<bigint>(4).fill(3n * MOB));
-    const app = await mountApp();
-    app.now.send.review({ ...invoice, amount: "16 MOB" }, options);
-    await poll(() => app.now.send.quote).toBeDefined();
-    const { fee } = app.now.send.quote!;
-    app.now.send.confirm();
-    await poll(() => app.now.send.error).toBeDefined();
-    expect(ledger.proposed.length).toBe(0);
-    expect(fee.value).toBe(400_000_000n);
-    expect(app.now.send).toMatchObject({ status: "unpaid", error: { code: "WouldNeedDefragmentation" } });
+    const wallet = await openSynced();
+    const review = await wallet.review({ ...invoice, amount: "16 MOB" }, options);
+    const view = await mountView(wallet, review.id);
+    void review.confirm();
+    await poll(() => view.now?.error).toBeDefined();
+    expect([ledger.proposed.length, review.fee.value]).toEqual([0, FEE]);
+    expect(view.now).toMatchObject({ status: "unpaid", error: { code: "WouldNeedDefragmentation" } });
   },
 );
 
 test("a merge's unknown outcome is not reported as the payment's", async () => {
   ledger.fund(alice, Array<bigint>(4).fill(3n * MOB));
-  const app = await mountApp(createIdempotencyKey());
-  app.now.send.review({ ...invoice, amount: "16 MOB" });
-  await poll(() => app.now.send.quote).toBeDefined();
   ledger.fate = "rejected";
-  app.now.send.confirm();
-  await poll(() => app.now.send.error).toBeDefined();
+  const { view } = await send(await openSynced(), { ...invoice, amount: "16 MOB" }, createIdempotencyKey());
+  await poll(() => view.now?.error).toBeDefined();
   expect(ledger.proposed.length).toBeGreaterThan(0);
-  expect(app.now.send).toMatchObject({ status: "unpaid", payment: { amount: 16n * MOB, attempts: [] } });
+  expect(view.now).toMatchObject({ status: "unpaid", amount: { value: 16n * MOB }, receipt: undefined });
 });
 
-test("a stored key is loading until the store shows whether it has a payment", async () => {
-  const wallet = (await mountApp()).now.wallet!;
+test("a view is undefined until the store shows whether its key has a payment", async () => {
+  const wallet = await openSynced();
   await (await wallet.pay(invoice, { idempotencyKey: "sent" })).confirmed();
-  const sent = mount(() => usePayment(wallet, { idempotencyKey: "sent" }));
-  await poll(() => sent.now.status).toBe("paid");
-  expect(sent.renders.filter(({ status, isLoading }) => (status === "idle") !== isLoading)).toEqual([]);
-  const unsent = mount(() => usePayment(wallet, { idempotencyKey: "unsent" }));
-  await poll(() => unsent.now.isLoading).toBe(false);
-  expect(unsent.now.status).toBe("idle");
-  expect(mount(() => usePayment(undefined, { idempotencyKey: "sent" })).now.isLoading).toBe(true);
-  expect(mount(() => usePayment(wallet)).now.isLoading).toBe(false);
+  const sent = await mountView(wallet, "sent");
+  expect(new Set(sent.renders.map((view) => view?.status))).toEqual(new Set([undefined, "paid"]));
+  for (const id of ["unsent", ""]) expect(readView(await mountView(wallet, id))).toBe("absent");
+  expect(mount(() => usePayment(undefined, "sent")).now).toBeUndefined();
+  for (const none of [undefined, null])
+    expect(mount(() => Reflect.apply(usePayment, undefined, [wallet, none])).now).toBeUndefined();
 });
 
-test("pay uses its caller's key, so a repeated order is paid once", async () => {
-  const app = await mountApp();
-  for (const idempotencyKey of ["order-1", "order-2", "order-1"]) {
-    app.now.send.pay(invoice, { idempotencyKey });
-    await poll(() => [app.now.send.status, app.now.send.payment?.id]).toEqual(["paid", idempotencyKey]);
+test("a review uses its caller's key, so a repeated order is paid once", async () => {
+  const wallet = await openSynced();
+  for (const key of ["order-1", "order-2", "order-1"]) {
+    const { view, paying } = await send(wallet, invoice, key);
+    await paying;
+    await poll(() => view.now).toMatchObject({ status: "paid", id: key });
   }
   expect(await countPayments()).toBe(2n);
 });
 
-test("pay and review refuse a key that differs from the hook's own", async () => {
-  const app = await mountApp("order-1");
-  for (const name of ["pay", "review"] as const) {
-    app.now.send[name](invoice, { idempotencyKey: "order-2" });
-    await poll(() => app.now.send.error?.message).toContain("differs from the hook's own");
-    app.now.send.dismiss();
-    await poll(() => app.now.send.error).toBeUndefined();
-  }
-  expect(ledger.proposed).toEqual([]);
-  app.now.send.pay(invoice, { idempotencyKey: "order-1" });
-  await poll(() => app.now.send.status).toBe("paid");
+test("a view ignores a payment with another key", async () => {
+  const wallet = await openSynced();
+  const view = await mountView(wallet, "order-1");
+  const other = await send(wallet, invoice, "order-2");
+  await poll(() => readView(other.view)).toBe("paid");
+  expect(new Set(view.renders.map((shown) => shown?.status))).toEqual(new Set([undefined, "absent"]));
 });
 
 test("a rejected review does not warn that the payment may have gone through", async () => {
-  const app = await mountApp("order-1");
+  const wallet = await openSynced();
   const form = { ...invoice, note: "Lunch" };
-  const describeRefusal = async (call: () => void) => {
-    call();
-    await poll(() => app.now.send.error).toBeDefined();
-    const sentence = describeError(app.now.send.error);
-    app.now.send.dismiss();
-    await poll(() => app.now.send.error).toBeUndefined();
-    return sentence;
-  };
-  expect(await describeRefusal(() => app.now.send.review(form))).toMatch(/not valid/);
-  expect(await describeRefusal(() => app.now.send.review(invoice, { idempotencyKey: "order-2" }))).toMatch(
-    /not valid/,
-  );
-  expect(await describeRefusal(() => app.now.send.pay(form))).toMatch(/may have gone through/);
+  expect(await wallet.review(form).catch(describeError)).toMatch(/not valid/);
+  expect(await wallet.review(invoice, { idempotencyKey: "" }).catch(describeError)).toMatch(/not valid/);
+  expect(await wallet.pay(form).catch(describeError)).toMatch(/may have gone through/);
 });
 
-test("pay and confirm refuse another key while a payment can still land", async () => {
-  const app = await mountApp();
-  const other = mount(() => usePayment(app.now.wallet));
-  other.now.review(invoice, { idempotencyKey: "order-3" });
-  await poll(() => other.now.quote).toBeDefined();
+test("orders with different keys can be pending together, and each view shows its own", async () => {
+  const wallet = await openSynced();
   ledger.fate = "forgotten";
-  app.now.send.pay(invoice, { idempotencyKey: "order-1" });
-  app.now.send.pay(invoice, { idempotencyKey: "order-2" });
-  other.now.confirm();
-  await poll(() => app.now.send.error?.message).toContain("can still land");
-  await poll(() => other.now.error?.message).toContain("can still land");
-  await poll(() => app.now.wallet?.openPayments.map(({ id }) => id)).toEqual(["order-1"]);
+  const [first, second] = [await send(wallet, invoice, "order-1"), await send(wallet, invoice, "order-2")];
+  await poll(() => wallet.openPayments.filter(({ txHash }) => txHash !== undefined).length).toBe(2);
+  await poll(() => ledger.proposed.length).toBeGreaterThan(1);
+  ledger.fates.push("appended");
+  await ledger.propose(ledger.proposed[0]!);
+  await wallet.sync();
+  await poll(() => [first.view, second.view].map(readView).sort()).toEqual(["paid", "pending cancel"]);
 });
 
 test("a key that another device used for other terms is never unpaid, and does not block the next key", async () => {
   await using first = await open(mnemonic);
-  await (await first.pay(invoice, { idempotencyKey: "order-1" })).confirmed();
   switchDevice();
-  const app = await mountApp();
-  app.now.send.pay({ ...invoice, amount: "2 MOB" }, { idempotencyKey: "order-1" });
-  await poll(() => app.now.send).toMatchObject({
-    status: "unknown",
-    error: { code: "IdempotencyKeyReused" },
-  });
-  app.now.send.pay(invoice, { idempotencyKey: "order-2" });
-  await poll(() => app.now.send).toMatchObject({ status: "paid", error: undefined });
+  const wallet = await openSynced();
+  const stale = await wallet.review({ ...invoice, amount: "2 MOB" }, { idempotencyKey: "order-1" });
+  await (await first.pay(invoice, { idempotencyKey: "order-1" })).confirmed();
+  void stale.confirm();
+  const view = await mountView(wallet, "order-1");
+  await poll(() => view.now).toMatchObject({ status: "unknown", error: { code: "IdempotencyKeyReused" } });
+  const next = await send(wallet, invoice, "order-2");
+  await poll(() => next.view.now).toMatchObject({ status: "paid", error: undefined });
 });
 
-test("the hook's cancel with a stray field stops the payment, and sends nothing", async () => {
+test("a view's cancel with a stray field stops the payment, and sends nothing", async () => {
   await using wallet = await open(mnemonic);
   const { id } = await wallet.prepare(invoice, { idempotencyKey: createIdempotencyKey() });
   await wallet.transaction(id);
-  const hook = mount(() => usePayment(wallet, { idempotencyKey: id }));
-  await poll(() => hook.now.payment).toBeDefined();
-  await expect(Reflect.apply(hook.now.cancel, undefined, [{ reason: "refund" }])).rejects.toThrow(
-    "is stopped",
+  const { actions } = (await mountView(wallet, id)).now!;
+  await expect(Reflect.apply(actions.cancel!, undefined, [{ reason: "refund" }])).rejects.toThrow(
+    /cancel\(\).*is stopped/,
   );
   expect(await wallet.payment(id)).toMatchObject({ isCancelRequested: true, outcome: "unknown" });
   expect(ledger.proposed).toEqual([]);
 });
 
-test("the hook reports misplaced arguments, and starts no payment", async () => {
+test("reviews and actions report misplaced arguments, and start no payment", async () => {
   await using wallet = await open(mnemonic);
-  const callHook = (hookOptions: unknown) =>
-    mount((): ReturnType<typeof usePayment> => Reflect.apply(usePayment, undefined, [wallet, hookOptions]));
   const mistakes = [
-    ["pay", {}, [invoice, "order-1"]],
-    ["pay", {}, [{ ...invoice, idempotencyKey: "order-1" }]],
-    ["pay", "order-1", [invoice]],
-    ["review", { idempotency_key: "order-1" }, [invoice]],
-    ["review", {}, [invoice, { max_fee: 1n }]],
-    ["retry", {}, [{ maxFee: 1n }]],
-  ] as const;
-  for (const [name, hookOptions, args] of mistakes) {
-    const hook = callHook(hookOptions);
-    Reflect.apply(hook.now[name], undefined, args);
-    const data = name === "review" ? { pays: "no" } : { outcome: "unknown" };
-    await poll(() => hook.now).toMatchObject({ status: "idle", error: { data } });
-  }
-  const hook = callHook(null);
-  hook.now.review(invoice);
-  await poll(() => hook.now.quote).toBeDefined();
-  Reflect.apply(hook.now.confirm, undefined, [{ idempotencyKey: "order-1" }]);
-  await poll(() => hook.now.error?.message).toContain("confirm()");
-  await expect(Reflect.apply(hook.now.cancel, undefined, [{ maxFee: 1n }])).rejects.toThrow("cancel()");
-  expect(ledger.proposed).toEqual([]);
+    [invoice, "order-1"],
+    [{ ...invoice, idempotencyKey: "order-1" }],
+    [invoice, { idempotency_key: "order-1" }],
+    [invoice, { max_fee: 1n }],
+  ];
+  for (const args of mistakes)
+    await expect(Reflect.apply(wallet.review, wallet, args)).rejects.toMatchObject({ data: { pays: "no" } });
+  const review = await wallet.review(invoice);
+  const view = await mountView(wallet, review.id);
+  void Reflect.apply(review.confirm, undefined, [{ idempotencyKey: "order-1" }]);
+  await poll(() => view.now?.error?.message).toContain("confirm(options)");
+  await expect(Reflect.apply(view.now!.actions.review!, undefined, [{ maxFee: 1n }])).rejects.toThrow(
+    "review()",
+  );
+  expect([(await reviewAgain(view)).id, ledger.proposed]).toEqual([review.id, []]);
 });
 
-test("a hook without a key does not repeat another tab's payment, however often the user taps", async () => {
-  const first = await mountApp();
-  const second = await mountApp();
-  first.now.send.pay(invoice);
-  await poll(() => first.now.send.status).toBe("paid");
+test("a listener that throws does not fail the confirmation", async () => {
+  const wallet = await openSynced();
+  const review = await wallet.review(invoice);
+  const listener = vi.fn(() => {
+    throw new Error("a bug in the app");
+  });
+  onTestFinished(wallet.watchPayment(review.id, listener));
+  await poll(() => listener.mock.calls.length).toBe(1);
+  expect(await review.confirm()).toMatchObject({ outcome: "paid" });
+});
 
+test("a review without a key does not repeat another tab's payment, however often the user taps", async () => {
+  const [first, second] = [await openSynced(), await openSynced()];
+  const early = await second.review(invoice);
+  await (await send(first)).paying;
+
+  const view = await mountView(second, early.id);
+  await expect(early.confirm()).rejects.toMatchObject({ code: "RepeatedPayment" });
+  await poll(() => view.now).toMatchObject({ status: "unknown", error: { code: "RepeatedPayment" } });
   for (let tap = 0; tap < 2; tap++) {
-    const { error } = second.now.send;
-    second.now.send.pay(invoice);
-    await poll(() => (second.now.send.error ?? error) !== error).toBe(true);
-    expect(second.now.send).toMatchObject({ status: "unknown", error: { code: "RepeatedPayment" } });
+    for (const review of [await reviewAgain(view), await second.review(invoice)])
+      await expect(review.confirm()).rejects.toBe(review.warning);
   }
   expect(await countPayments()).toBe(1n);
-  second.now.send.pay(invoice, { idempotencyKey: createIdempotencyKey() });
-  await poll(() => second.now.send.status).toBe("paid");
+  await (await send(second, invoice, createIdempotencyKey())).paying;
   expect(await countPayments()).toBe(2n);
 });

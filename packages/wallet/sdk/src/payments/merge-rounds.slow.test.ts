@@ -24,11 +24,8 @@ function fragment(outputs = 12) {
   return ledger;
 }
 
-function withdraw(
-  wallet: OpenWallet,
-  { key = "key", isRetry = false, check = async () => {}, merges = 3 } = {},
-) {
-  const savesCall = { merges, isRetry, check, onSaved: () => {} };
+function withdraw(wallet: OpenWallet, { key = "key", check = async () => {}, merges = 3 } = {}) {
+  const savesCall = { merges, check, onSaved: () => {} };
   return wallet.pay({ to, amount }, { idempotencyKey: key, savesCall, ...QUICKLY });
 }
 
@@ -157,17 +154,17 @@ test.each([1, 2, 3])("a retry after %d merges sends only the rest", async (count
   expect(listTransactions(ledger)).toHaveLength(count);
   await first.close();
   await using second = await walletOf(alice, ledger, store);
-  await (await withdraw(second, { isRetry: true })).confirmed(QUICKLY);
+  await (await withdraw(second, { merges: 3 - count })).confirmed(QUICKLY);
   expect(await readTotal(second)).toBe(12n * MOB - amount - 4n * FEE);
 });
 
-test("a retry counts the merges of the interrupted call, and a new review does not", async () => {
+test("a retry sends only the merges of its own review", async () => {
   const ledger = fragment(20);
   await using wallet = await walletOf(alice, ledger);
   await expect(withdraw(wallet, { check: failAfter(2) })).rejects.toThrow("withdrawn");
   await spendElsewhere(ledger, (value) => value > MOB);
   const before = listTransactions(ledger).length;
-  await expect(withdraw(wallet, { isRetry: true })).rejects.toMatchObject({
+  await expect(withdraw(wallet, { merges: 1 })).rejects.toMatchObject({
     code: "WouldNeedDefragmentation",
   });
   expect(listTransactions(ledger)).toHaveLength(before);
