@@ -191,7 +191,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     "unavailable",
     [
       "api/json-rpc/methods/transactions.ts",
-      "await account.pay(order, known({ comment }))",
+      "await account.pay(order, known({ comment, requester }))",
       "await account.submit((await account.build(order)).log.id)",
     ],
     ["../../sdk/src/payments/plan/planner.ts", "reservations.softHolderOf(output)", "undefined"],

@@ -3,6 +3,7 @@ import { isGift } from "./actors/invoices.ts";
 import { payAndConfirm } from "./actors/payments.ts";
 import { recordEntries, recordLookups } from "./actors/read-entries.ts";
 import { recover } from "./actors/recovery.ts";
+import { recordFinalViews, resumeCancellations } from "./actors/reviewing-app.ts";
 import { payRow } from "./actors/series.ts";
 import { KEY_ERROR_CODES, type Session } from "./actors/session.ts";
 import type { TransferIntent } from "./oracle/intent.ts";
@@ -66,6 +67,7 @@ export async function runFinalPhase(cast: Cast): Promise<void> {
 /** Syncs until every payment in the store has a final status, and records those statuses, the balances and the history. */
 async function awaitEnds(session: Session): Promise<void> {
   const { wallet, world } = session;
+  await resumeCancellations(session);
   const { requests, keysByPaymentId } = world.history;
   const keys = new Set(
     requests.filter(({ store }) => store === session.parts.store).map(({ intent }) => intent.key),
@@ -84,6 +86,7 @@ async function awaitEnds(session: Session): Promise<void> {
     }
     if (pending.size === 0) {
       await recordEntries(session, true);
+      await recordFinalViews(session);
       return recordLookups(session);
     }
     if (world.clock.now() > startedAt + limit)

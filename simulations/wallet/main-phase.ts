@@ -20,6 +20,7 @@ import {
 import type { Program } from "./actors/program.ts";
 import { recordEntries } from "./actors/read-entries.ts";
 import { recover } from "./actors/recovery.ts";
+import { runReviewingApp } from "./actors/reviewing-app.ts";
 import { paySeries } from "./actors/series.ts";
 import type { Session } from "./actors/session.ts";
 import { acceptOffer, makeOffer } from "./actors/swaps.ts";
@@ -82,6 +83,7 @@ function operationsOf(cast: Cast): Action[] {
     adopt: [bySigner(adopt)],
     keyless: [bySigner(payWithoutKey)],
     keylessApp: [() => runKeylessApp(cast)],
+    reviews: [() => runReviewingApp(cast)],
     equalAmounts: [() => payEqualAmounts(cast)],
     exactAttempt: [bySigner(submitOneAttempt)],
     waiting: [() => discardWaiting(cast)],

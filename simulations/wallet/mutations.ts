@@ -631,4 +631,78 @@ export const MUTATIONS: readonly WalletMutation[] = [
       },
     ],
   },
+  {
+    // `confirm` resolves as soon as a node has accepted the transaction.
+    name: "confirm-resolves-early",
+    violates: "falsePaid",
+    features: ["reviews"],
+    edits: [
+      {
+        file: `${SDK}/flow/approval.ts`,
+        find: "await payment.confirmed(signal && { signal });",
+        replace: "",
+      },
+    ],
+  },
+  {
+    // A review of an order that the user has entered again neither warns nor checks for a repeat.
+    name: "review-allows-repeat",
+    violates: "paidTwice",
+    features: ["reviews"],
+    edits: [
+      {
+        file: `${SDK}/flow/review.ts`,
+        find: "const isKeyless = given.idempotencyKey === undefined;",
+        replace: "const isKeyless = false;",
+      },
+    ],
+  },
+  {
+    // A view shows a rejected or stopped transaction as unpaid, although it can still land.
+    name: "view-unpaid-too-early",
+    violates: "wrongView",
+    features: ["reviews"],
+    edits: [
+      {
+        file: `${SDK}/flow/view-status.ts`,
+        find: '? "pending" : outcome;',
+        replace: '? "pending" : "unpaid";',
+      },
+    ],
+  },
+  {
+    // A view shows a cancellation as final before the ledger has it.
+    name: "view-cancelled-too-early",
+    violates: "wrongView",
+    features: ["reviews"],
+    edits: [
+      { file: `${SDK}/flow/view-status.ts`, find: 'return "cancelling";', replace: 'return "cancelled";' },
+    ],
+  },
+  {
+    // A failed payment is not listed, so it vanishes with its screen.
+    name: "failed-payment-vanishes",
+    violates: "wrongView",
+    features: ["reviews"],
+    edits: [
+      {
+        file: `${SDK}/payments/calls/saved-calls.ts`,
+        find: "await addUnfinished(context, records, { id, ticket });",
+        replace: "",
+      },
+    ],
+  },
+  {
+    // Giving up an unsent payment costs a fee, although no other device has its key.
+    name: "giving-up-costs-a-fee",
+    violates: "unauthorizedSpend",
+    features: ["reviews"],
+    edits: [
+      {
+        file: `${SDK}/flow/payment-view.ts`,
+        find: 'stopped.outcome === "unpaid" && isKeyless',
+        replace: "false",
+      },
+    ],
+  },
 ];

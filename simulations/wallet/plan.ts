@@ -57,8 +57,11 @@ const CONCURRENT_MERGES_ODDS = 25;
 /** The odds of a run with only one round of merges, which crashes and faults interrupt. */
 const MERGE_ROUNDS_ODDS = 25;
 
+/** The odds of a run with an app that pays through reviews and views. */
+const REVIEWS_ODDS = 6;
+
 export type Feature =
-  keyof typeof FEATURE_ODDS | "concurrentMerges" | "mergeRounds" | "following" | "verifiedBlocks";
+  keyof typeof FEATURE_ODDS | "concurrentMerges" | "mergeRounds" | "reviews" | "following" | "verifiedBlocks";
 
 const FEATURES = Object.keys(FEATURE_ODDS).filter(
   (name): name is keyof typeof FEATURE_ODDS => name in FEATURE_ODDS,
@@ -112,6 +115,8 @@ export function planOf(seed: number, hasRealProofs: boolean): Plan {
   if (features.has("series") && !random.once(4)) features.add("secondDevice").add("nonFogFunds");
   if (!hasFog) features.delete("nonFogFunds");
   if (features.has("oldRelease")) features.delete("randomKeys");
+  // The oracle cannot tell the cancellations of two keys apart.
+  if (!features.has("cancels") && new FuzzRandom(seed, 9).once(REVIEWS_ODDS)) features.add("reviews");
   const faultOdds = random.pick([2, 4, 8]);
   const faults = FAULTS.filter(() => random.once(faultOdds));
   // Enable the faults that make two processes race. A race requires a transaction to expire while one of the processes

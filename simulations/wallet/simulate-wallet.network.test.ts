@@ -48,6 +48,17 @@ test("with slow, lagging and dead archives, a wallet with verified blocks is cur
   expect(describeFailures(runs)).toBe("");
 }, 120_000);
 
+test("an app that pays through reviews shows every status, and none falsely", async () => {
+  const runs: WalletSimulation[] = [];
+  const isMissing = (name: string) => name.endsWith("Views") && runs.every(({ counts }) => !counts[name]);
+  for (let seed = 1; runs[0] === undefined || Object.keys(runs[0].counts).some(isMissing); seed++) {
+    if (planOf(seed, false).features.has("reviews")) runs.push(await simulateWallet(seed));
+    expect(runs.length).toBeLessThan(SEEDS);
+  }
+  expect(describeFailures(runs)).toBe("");
+  for (const run of runs.slice(0, 2)) expect(await simulateWallet(run.seed)).toEqual(run);
+}, 120_000);
+
 test("the consensus rules accept the wallets' real signatures and proofs, with and without Fog", async () => {
   const runs: WalletSimulation[] = [];
   for (let seed = 1; seed <= REAL_PROOF_SEEDS; seed++)

@@ -1,11 +1,12 @@
 import { VirtualClock } from "@mobilecoin-ts/service/internal/virtual-clock";
+import { useVirtualTimers } from "../../testkit/time/virtual-timers.ts";
 import { FuzzRandom } from "../fuzz/random.ts";
 import { Cast } from "./actors/cast.ts";
 import { cancelDuringTakeover, payAndCloseTab, planTwoTabs, SLOW_HANDSHAKE_MS } from "./actors/closed-tab.ts";
 import { payWithOldRelease } from "./actors/old-release.ts";
 import { runFinalPhase } from "./final-phase.ts";
 import { runMainPhase } from "./main-phase.ts";
-import type { Violation } from "./oracle/history.ts";
+import type { History, Violation } from "./oracle/history.ts";
 import { findViolations } from "./oracle/oracle.ts";
 import { describePlan, planOf } from "./plan.ts";
 import { countFollowing } from "./world/count-following.ts";
@@ -44,6 +45,7 @@ export async function simulateWallet(
     (closesTabAt ?? cancelsAfter) === undefined ? seedPlan : { ...planTwoTabs(seedPlan), ...handshake };
   const clock = new VirtualClock();
   using _globals = useDeterministicGlobals(clock, new FuzzRandom(seed, 4));
+  using _timers = useVirtualTimers(clock);
   using following = countFollowing();
   const world = new World(seed, plan, clock);
   const { history, ledger } = world;
@@ -78,6 +80,7 @@ export async function simulateWallet(
       lookups: history.lookups.length,
       discardedWaiting: history.discarded.length,
       cancelled: history.cancelled.size,
+      ...countViews(history),
       authorizations: history.authorizations.length,
       verifiedReads: history.reads.filter(({ hasSucceeded }) => hasSucceeded).length,
       stalledReads: history.reads.filter(({ hasSucceeded }) => !hasSucceeded).length,
@@ -86,6 +89,15 @@ export async function simulateWallet(
       ...following.counts,
     },
   };
+}
+
+/** Counts the views by status, as `paidViews` and so on. */
+function countViews({ reviewed }: History): Record<string, number> {
+  const shown = reviewed.flatMap(({ views }) => views.map(({ status }) => status));
+  const statuses = ["absent", "pending", "unknown", "unpaid", "cancelling", "cancelled", "paid"];
+  return Object.fromEntries(
+    statuses.map((name) => [`${name}Views`, shown.filter((one) => one === name).length]),
+  );
 }
 
 async function play(cast: Cast, { closesTabAt, cancelsAfter }: RunOptions): Promise<void> {

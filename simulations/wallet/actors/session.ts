@@ -109,7 +109,7 @@ export class Session {
 
   /** Makes an SDK call for `intent`. If the call fails, records what the error implies about that payment. */
   async attemptFor<T>(intent: Intent, label: string, call: () => Promise<T>): Promise<Outcome<T>> {
-    const exposed = this.#exposed();
+    const exposed = this.listExposed();
     const fullyScanned = fullyScannedIn(this.wallet.snapshot);
     this.request(intent);
     this.log(`${label} ${describeIntent(intent)}`);
@@ -124,7 +124,7 @@ export class Session {
 
   /** Makes an SDK call that returns the payment for `intent`, and records its status. */
   async start(intent: Intent, label: string, call: () => Promise<Payment>): Promise<Outcome<Payment>> {
-    const exposed = this.#exposed();
+    const exposed = this.listExposed();
     const outcome = await this.attemptFor(intent, label, call);
     if (outcome.value !== undefined) {
       this.world.history.keysByPaymentId.set(outcome.value.id, intent.key);
@@ -158,7 +158,7 @@ export class Session {
 
   /** Looks up a payment by its ID, and records its status. */
   async lookUp(id: string): Promise<Payment | undefined> {
-    const exposed = this.#exposed();
+    const exposed = this.listExposed();
     const { value } = await this.attempt(`payment("${id}")`, () => this.wallet.payment(id));
     if (value !== undefined) this.#record(value, this.#intentsOf(id), exposed);
     return value;
@@ -196,7 +196,8 @@ export class Session {
     await this.lookUp(id);
   }
 
-  #exposed(): Exposure[] {
+  /** Returns the transactions that have left this program's store so far. */
+  listExposed(): Exposure[] {
     return this.world.history.exposures.filter(({ store }) => store === this.parts.store);
   }
 

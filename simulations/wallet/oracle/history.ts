@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import type { HistoryEntry, PaymentAttempt } from "@mobilecoin-ts/sdk";
+import type { HistoryEntry, PaymentAttempt, PaymentView } from "@mobilecoin-ts/sdk";
 import {
   keyImagesOf,
   type Tx,
@@ -34,6 +34,7 @@ export type Property =
   | "wrongSummary"
   | "wrongEntry"
   | "wrongLookup"
+  | "wrongView"
   | "wrongAttempt"
   | "brokenSeries"
   | "invalidTransaction"
@@ -180,6 +181,49 @@ export interface Forgery {
   readonly isReplay: boolean;
 }
 
+/** A call of a review's `confirm`. */
+export interface Confirmation {
+  readonly id: string;
+  readonly store: string;
+  /** The fee that the review showed. */
+  readonly fee: bigint;
+  /** The time at which the call ended, or its process crashed. */
+  endedAt?: number;
+}
+
+export interface ViewReport extends Pick<PaymentView, "id" | "status" | "amount" | "recipients"> {
+  readonly by: string;
+  readonly store: string;
+  readonly actions: readonly string[];
+  /** The same watcher's previous view. */
+  readonly previous: Pick<PaymentView, "status" | "amount"> | undefined;
+  /** A time that is not later than the start of the view's read. */
+  readonly readAfter: number;
+  /** The transactions that had left the store by that time. */
+  readonly exposed: readonly Exposure[];
+  /** The ledger's real block count when the view was shown. */
+  readonly blockCount: bigint;
+}
+
+/** An order that a user sends with `wallet.review`. Without an app's key, each new entry of it has another id. */
+export interface ReviewedOrder {
+  readonly intent: TransferIntent;
+  /** The payee's address code. */
+  readonly to: string;
+  readonly hasAppKey: boolean;
+  readonly confirmations: Confirmation[];
+  /** The ids for which the user has called `actions.cancel`. */
+  readonly cancelledIds: Set<string>;
+  readonly views: ViewReport[];
+  /** Each wallet's statuses by id, and its history's `unfinished`, after every payment has ended. */
+  readonly lists: {
+    readonly by: string;
+    readonly store: string;
+    readonly statuses: ReadonlyMap<string, PaymentView["status"]>;
+    readonly unfinished: readonly string[];
+  }[];
+}
+
 /** A record of a run's requests and of the wallets' reports. The oracle compares it with the ledger after the run. */
 export class History {
   /** The second orders that equal a keyless order, whose label is `key`. */
@@ -195,6 +239,7 @@ export class History {
   readonly forgeries: Forgery[] = [];
   readonly listings: Listing[] = [];
   readonly lookups: LookupReport[] = [];
+  readonly reviewed: ReviewedOrder[] = [];
   /** The payments that form the run's series. */
   readonly series: TransferIntent[] = [];
   readonly authorizations: Authorization[] = [];

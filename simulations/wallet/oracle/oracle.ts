@@ -16,6 +16,7 @@ import {
 } from "./check-payments.ts";
 import { checkOutputCounts, checkPrivacy } from "./check-privacy.ts";
 import { checkProofs } from "./check-proofs.ts";
+import { checkReviews } from "./check-reviews.ts";
 import { checkSeries } from "./check-series.ts";
 import { checkSummaries } from "./check-summaries.ts";
 import type { History, Violation } from "./history.ts";
@@ -32,6 +33,7 @@ export function findViolations(history: History, ledger: Ledger): Violation[] {
     ...checkVoid(history, facts),
     ...checkDiscarded(history),
     ...checkCancelled(history, facts),
+    ...checkReviews(history, facts),
     ...checkSeries(history, facts),
     ...checkKeyErrors(history, facts),
     ...checkBalances(history, facts),
