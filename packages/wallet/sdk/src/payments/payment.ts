@@ -312,3 +312,17 @@ function describeAttempt(record: PaymentSummary, attempt: AttemptSummary): Payme
 function omitSecret({ role, publicKey, amount, recipient }: PaymentOutput): PaymentOutput {
   return { role, publicKey, amount, recipient: recipient && copyWithToString(recipient) };
 }
+
+export interface PaymentPageOptions {
+  /** The `cursor` of the previous page. Defaults to the start of the journal. */
+  readonly after?: number;
+  /** The maximum number of payments to return. Defaults to 100. */
+  readonly limit?: number;
+}
+
+export interface PaymentPage {
+  /** The payments on this page. The list is empty at the end of the journal. */
+  readonly payments: readonly Payment[];
+  /** The position after this page. Pass it as `after` to read the next page. */
+  readonly cursor: number;
+}
