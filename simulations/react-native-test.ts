@@ -22,6 +22,7 @@ import {
 import { runStep, STEPS_APP } from "../testkit/react-native/run-step.ts";
 import { Browser } from "../testkit/react-native/web-views.ts";
 import { firstPayment, INTERRUPTIONS } from "./react-native/example-scenarios.ts";
+import { failedTransfer } from "./react-native/failed-transfer.ts";
 import { laterInConversation } from "./react-native/later-in-conversation.ts";
 import { twoUsers } from "./react-native/two-users.ts";
 import { inWebPreview } from "./react-native/web-preview.ts";
@@ -183,6 +184,7 @@ try {
   const site = lazy(exportForWeb);
   const webScenarios: Record<string, typeof twoUsers> = {
     "first payment": async (openDevice, ...servers) => firstPayment(await openDevice(), ...servers),
+    "failed payments to an address": failedTransfer,
     "two users": twoUsers,
     "two users, later in a conversation": laterInConversation,
   };

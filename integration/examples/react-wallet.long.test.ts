@@ -1,6 +1,12 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { formatAmount, generateMnemonic, localNetwork, openWallet } from "@mobilecoin-ts/client";
+import {
+  createIdempotencyKey,
+  formatAmount,
+  generateMnemonic,
+  localNetwork,
+  openWallet,
+} from "@mobilecoin-ts/client";
 import type { Browser, Page, Route } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findChromium } from "../../scripts/find-program.ts";
@@ -9,6 +15,7 @@ import { launchChromium } from "../../testkit/browser/chromium.ts";
 import { listTranslated, startTranslator } from "../../testkit/browser/translator.ts";
 import { pasteInto, typeInto } from "../../testkit/browser/typing.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
+import { findCodeBlocks } from "../../testkit/docs/programs.ts";
 import { installExample } from "../../testkit/package/installed-package.ts";
 
 const PASSWORD = "correct horse";
@@ -16,15 +23,20 @@ const TIMEOUT_MS = 200_000;
 const PROPOSAL = /\/ClientTxPropose$/;
 const chromiumPath = findChromium();
 
-/** Replaces the example's page with the first page of the guide. */
+/** Replaces the example's page with the guide's page, and adds the guide's order to its home screen. */
 function writeGuidePage(directory: string, network: string): void {
   const guide = readFileSync(new URL("../../docs/sdk/react.md", import.meta.url), "utf8");
-  const [, html = "", script = ""] = /^echo '(.*?)' > index.html.*?^```jsx\n(.*?)^```/ms.exec(guide) ?? [];
+  const [, html = ""] = /^echo '(.*?)' > index.html/m.exec(guide) ?? [];
+  const [page = "", ...others] = findCodeBlocks(guide, "jsx");
+  const order = `{ key: "${createIdempotencyKey()}", address: String(wallet.address), amount: "3 MOB" }`;
+  const script = page
+    .replace("= LOCAL_NETWORK", `= ${JSON.stringify(network)}`)
+    .replace("<Activity ", `<Order wallet={wallet} order={${order}} show={show} /><Activity `);
   rmSync(join(directory, "tsconfig.json"));
   writeFileSync(join(directory, "index.html"), html);
   writeFileSync(
     join(directory, "main.jsx"),
-    script.replace("= LOCAL_NETWORK", `= ${JSON.stringify(network)}`),
+    script + others.find((code) => code.startsWith("function Order")),
   );
 }
 
@@ -183,6 +195,9 @@ describe.skipIf(chromiumPath === undefined)("the React wallet", { timeout: 900_0
     await guide.getByRole("alert").getByText("Another payment to this recipient").waitFor();
     await guideButton("Send anyway").waitFor();
     await guideButton("Not now").click();
+    await guideButton("Pay").click();
+    await guideButton("Confirm").click();
+    await guide.getByText("Status: paid").waitFor();
 
     await page.reload();
     await app.unlock("wrong password");
@@ -203,7 +218,9 @@ describe.skipIf(chromiumPath === undefined)("the React wallet", { timeout: 900_0
     });
     answers.push(phrase, PASSWORD);
     await guide.goto(guideUrl);
-    await waitForGuideBalance("89.9996 MOB");
+    await waitForGuideBalance("89.9992 MOB");
+    // The ledger shows that the order is paid, although the store has been lost.
+    await guide.getByText("Status: paid").waitFor();
     expect(dialogs[4]).toContain("This browser has no wallet");
     expect(errors).toEqual([]);
   });
@@ -258,6 +275,8 @@ describe.skipIf(chromiumPath === undefined)("the React wallet", { timeout: 900_0
     await app.waitForBalance("100 MOB");
     expect(await page.textContent("code")).toBe(address);
     await page.getByText("The balance may be out of date").waitFor();
+    await app.button("Try again").click();
+    await page.getByRole("alert").getByText("Check your connection").waitFor();
     await app.setOffline(false);
     await expectReceived("0 MOB");
 
@@ -292,6 +311,8 @@ describe.skipIf(chromiumPath === undefined)("the React wallet", { timeout: 900_0
     await app.button("Cancel payment").waitFor();
     await app.reload();
     await app.payments.getByText("4 MOB", { exact: true }).waitFor();
+    // The status is unknown for a minute, because another tab could be sending the payment.
+    await app.payments.getByText(/^Not (confirmed|paid)$/).waitFor();
     await app.button("Try again").click();
 
     // Cancelling: the retry's transaction is lost, and the cancellation waits through a reload for the connection.

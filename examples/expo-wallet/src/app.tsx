@@ -81,7 +81,7 @@ function Session({ chat, onSignOut }: { chat: Chat; onSignOut: () => void }) {
     setPhrase(words);
   }
 
-  if (phrase === undefined) return <Setup backend={backend} onUnlocked={setPhrase} onChosen={choose} />;
+  if (phrase === undefined) return <Setup onUnlocked={setPhrase} onChosen={choose} />;
   if (wallet)
     return (
       <Messenger

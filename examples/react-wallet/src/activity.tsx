@@ -23,16 +23,14 @@ export function Activity({ history }: { history: UseHistoryResult }) {
       {entries === undefined && <p>Loading…</p>}
       {entries?.length === 0 && <p>No payments yet. Get test MOB to try the wallet.</p>}
       <ol>
-        {entries?.map(({ id, kind, amount, isIncomplete, balanceChanges, time, blockIndex }) => (
-          <li key={id}>
+        {entries?.map((entry) => (
+          <li key={entry.id}>
             <span>
-              <span>{describeEntry({ kind, amount, isIncomplete })}</span>
-              <small>
-                {time === undefined ? `Block ${blockIndex}` : new Date(Number(time) * 1000).toLocaleString()}
-              </small>
+              <span>{describeEntry(entry)}</span>
+              <small>{describeTime(entry)}</small>
             </span>
             <b translate="no">
-              {balanceChanges
+              {entry.balanceChanges
                 .map((change) => `${change.value > 0n ? "+" : ""}${formatAmount(change)}`)
                 .join(", ")}
             </b>
@@ -49,11 +47,11 @@ export function Activity({ history }: { history: UseHistoryResult }) {
   );
 }
 
-function describeEntry({
-  kind,
-  amount,
-  isIncomplete,
-}: Pick<HistoryEntry, "kind" | "amount" | "isIncomplete">) {
+function describeEntry({ kind, amount, isIncomplete }: HistoryEntry): string {
   if (isIncomplete) return "Balance changed";
   return kind === "selfTransfer" && amount.value === 0n ? "Cancellation fee" : LABELS[kind];
+}
+
+function describeTime({ time, blockIndex }: HistoryEntry): string {
+  return time === undefined ? `Block ${blockIndex}` : new Date(Number(time) * 1000).toLocaleString();
 }

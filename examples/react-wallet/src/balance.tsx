@@ -18,8 +18,10 @@ export function Balance({ wallet }: { wallet: PageWallet }) {
           <span translate="no">{formatAmount(balance.spendable)}</span> available to send
         </small>
       )}
-      {isLagging && !error && <p>Catching up. Recent payments may be missing.</p>}
-      {error && <p role="alert">{`The balance may be out of date. ${describeError(error)}`}</p>}
+      {isLagging && !error && <p className="lagging">Catching up. Recent payments may be missing.</p>}
+      {error && (
+        <p role="status" className="lagging">{`The balance may be out of date. ${describeError(error)}`}</p>
+      )}
     </header>
   );
 }

@@ -11,7 +11,7 @@ export function Send({ wallet, unfinished }: { wallet: PageWallet; unfinished: r
   const [amount, setAmount] = useState("");
   // The payment that the user last sent or canceled stays on the screen with its result.
   const [latestId, setLatestId] = useState<string>();
-  const { review, error, isLoading, onSent, open, close } = useReview();
+  const { review, error, isLoading, isRetry, open, close } = useReview();
   const ids =
     latestId === undefined || unfinished.includes(latestId) ? unfinished : [latestId, ...unfinished];
 
@@ -22,7 +22,7 @@ export function Send({ wallet, unfinished }: { wallet: PageWallet; unfinished: r
   function submit(event: SyntheticEvent) {
     event.preventDefault();
     const payee = { to: to.trim(), amount: `${amount.trim()} MOB` };
-    open((signal) => wallet.review(payee, { signal }), clear);
+    open((signal) => wallet.review(payee, { signal }));
   }
   return (
     <>
@@ -33,11 +33,12 @@ export function Send({ wallet, unfinished }: { wallet: PageWallet; unfinished: r
               key={id}
               wallet={wallet}
               id={id}
-              onReview={(load) => open(() => load())}
+              onReview={(load) => open(() => load(), { isRetry: true })}
               onCancel={() => setLatestId(id)}
               onDismiss={id === latestId ? () => setLatestId(undefined) : undefined}
             />
           ))}
+          {isRetry && <Problem error={error} />}
         </section>
       )}
       <form onSubmit={submit}>
@@ -63,7 +64,7 @@ export function Send({ wallet, unfinished }: { wallet: PageWallet; unfinished: r
             onChange={(event) => setAmount(event.target.value)}
           />
         </label>
-        <Problem error={error} />
+        {!isRetry && <Problem error={error} />}
         <div className="buttons">
           <button type="submit" disabled={isLoading}>
             {isLoading ? "Checking…" : "Review"}
@@ -81,7 +82,7 @@ export function Send({ wallet, unfinished }: { wallet: PageWallet; unfinished: r
           review={review}
           onSent={() => {
             setLatestId(review.id);
-            onSent?.();
+            if (!isRetry) clear();
           }}
           onClose={close}
         />

@@ -5,7 +5,7 @@ type Load = (signal: AbortSignal) => Promise<Review>;
 
 /** Loads one review at a time, so that a slow one never replaces the one that the user is reading. */
 export function useReview() {
-  const [request, setRequest] = useState<{ load: Load; onSent: (() => void) | undefined }>();
+  const [request, setRequest] = useState<{ load: Load; isRetry: boolean }>();
   const [result, setResult] = useState<{ request: unknown; review?: Review; error?: unknown }>();
   useEffect(() => {
     if (request === undefined) return;
@@ -22,8 +22,8 @@ export function useReview() {
     review: current?.review,
     error: current?.error,
     isLoading: request !== undefined && current === undefined,
-    onSent: request?.onSent,
-    open: (load: Load, onSent?: () => void) => setRequest({ load, onSent }),
+    isRetry: request?.isRetry ?? false,
+    open: (load: Load, { isRetry = false } = {}) => setRequest({ load, isRetry }),
     close: () => setRequest(undefined),
   };
 }

@@ -1,8 +1,6 @@
 import { findPasswordProblem, generateMnemonic } from "@mobilecoin-ts/client/react-native";
 import { useEffect, useState } from "react";
 import { View } from "react-native";
-import type { Backend } from "../chat/backend";
-import { openChatWallet } from "../payments/open-wallet";
 import { Body, Button, Field, Intro, Note, Problem, Screen, useAction } from "../ui";
 import { isLocked, keys, NEEDS_PASSWORD } from "./keys";
 
@@ -12,12 +10,8 @@ const PASSWORD_ADVICE = {
 };
 
 /** Loads the stored recovery phrase. If there is none, creates one or asks for an existing one. */
-export function Setup(props: {
-  backend: Backend;
-  onUnlocked: (phrase: string) => void;
-  onChosen: (phrase: string) => void;
-}) {
-  const { backend, onUnlocked, onChosen } = props;
+export function Setup(props: { onUnlocked: (phrase: string) => void; onChosen: (phrase: string) => void }) {
+  const { onUnlocked, onChosen } = props;
   const [step, setStep] = useState<"unlock" | "welcome" | "backUp" | "restore">("unlock");
   const [phrase, setPhrase] = useState("");
   const [password, setPassword] = useState("");
@@ -31,8 +25,7 @@ export function Setup(props: {
 
   async function finish() {
     const words = phrase.trim().toLowerCase().split(/\s+/).join(" ");
-    // Opening validates the phrase, so a mistyped one is never saved.
-    if (step === "restore") await (await openChatWallet(words, backend)).close();
+    // `save` rejects a mistyped phrase.
     await keys.save(words, password);
     onChosen(words);
   }
@@ -69,7 +62,7 @@ export function Setup(props: {
       footer={
         <Button
           primary
-          label={isBusy ? "Opening…" : label}
+          label={isBusy ? "Saving…" : label}
           disabled={isDisabled}
           onPress={() => run(finish)}
         />
