@@ -59,7 +59,7 @@ describe.skipIf(chromiumPath === undefined)("several accounts and tabs in the we
     const invoice = createInvoice();
     await first.go(invoice.route);
     await first.waitForReview();
-    await expectText(firstPage, /New recipient.* Account My account Network fee/);
+    await expectText(firstPage, /New recipient.* Account My account Payment request/);
     await first.confirm();
     await first.waitForStatus("pending", "confirmed");
     await firstPage.reload();
@@ -75,7 +75,7 @@ describe.skipIf(chromiumPath === undefined)("several accounts and tabs in the we
     await second.go(invoice.route);
     await expectText(
       secondPage,
-      /Unsaved address.* paid this request in full.* other accounts: My account\..* Account Savings/,
+      /Unsaved address.* Account Savings .* paid this request in full.* other accounts: My account\./,
     );
     await second.go(statusUrl);
     await second.waitForStatus("confirmed");

@@ -266,11 +266,16 @@ function* checkActivityRows(view: FinalView, outcomes: readonly Outcome[]) {
       if (blocks.length === 0 || actor.account !== view.account) continue;
       // Only the device that made a swap can distinguish it from a payment.
       if (intent.kind.endsWith("Offer") && actor.device !== view.device) continue;
+      // Every row of a gift shows its whole value, without the fee.
+      const isAmount = (shown: string) =>
+        intent.kind.endsWith("Gift")
+          ? Number(shown) === Number(intent.amount)
+          : isAbout(shown, intent.amount);
       const isListed = view.activity.some(
         (row) =>
           row.blockIndex === blocks[0] &&
           row.category === category &&
-          (intent.kind === "cancelOffer" || isAbout(row.amount.replace(/^[+-]/, ""), intent.amount)),
+          (intent.kind === "cancelOffer" || isAmount(row.amount.replace(/^[+-]/, ""))),
       );
       if (!isListed) yield `no "${category}" row in block ${blocks[0]} shows ${describeIntent(intent)}`;
     }

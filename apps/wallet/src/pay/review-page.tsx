@@ -1,4 +1,4 @@
-import { amount as amountText, Button, Money, Notice, Page } from "@mobilecoin-ts/ui";
+import { amount as amountText, Button, Facts, Money, Notice, Page } from "@mobilecoin-ts/ui";
 import { isShortfall } from "../errors/transfers/failure.ts";
 import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { messages as deviceMessages } from "../ledger-device/messages.ts";
@@ -6,6 +6,7 @@ import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { FiatValue } from "../prices/fiat-value.tsx";
 import { isRequestedAmount } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
+import { useAccountFact } from "../spend/account-fact.tsx";
 import { PrivacySection } from "../spend/privacy-section.tsx";
 import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
 import type { ShownReview } from "../spend/use-spend-review.ts";
@@ -31,6 +32,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
   const { state } = review;
   const { network } = useSession();
   const { code, isLedgerDevice } = useAccount();
+  const account = useAccountFact();
   const token = tokenOf(network, order.tokenId);
   const amount = amountText(order.amount, token);
   const { isBurn, asked } = order.payee;
@@ -48,6 +50,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
         <FiatValue value={order.amount} tokenId={order.tokenId} />
       </div>
       <PayeeHead payee={order.payee} />
+      {account && <Facts facts={[account]} />}
       {state.is !== "sending" && <ExpiryWarning payee={order.payee} />}
       {requested !== undefined && !isRequestedAmount(order.payee, order.amount, order.tokenId) && (
         <Notice tone="warning" title={messages.amountChanged}>
@@ -64,6 +67,7 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
       <PayeeNotices payee={order.payee} returnUrl={order.returnUrl} />
       <ReviewFacts
         review={review}
+        hidesAccount
         pays={{ value: order.amount, tokenId: order.tokenId, isToSelf: order.payee.address === code }}
         failed={(review.outcome ?? "unpaid") === "unpaid" ? deviceMessages.notSent : messages.actionFailed}
         facts={[

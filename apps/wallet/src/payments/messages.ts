@@ -86,7 +86,7 @@ export const messages = defineMessages("payments", {
   earlierPaymentText: (amount: string) =>
     `Your payment of ${amount} hasn’t been confirmed. If you continue, both payments could go through.`,
   viewPayment: "View payment",
-  fromAccount: (name: string) => `The payment is from your account “${name}”.`,
+  fromAccount: (name: string) => `The earlier payment is from your account “${name}”.`,
   switchedTo: (name: string) => `Switched to the account “${name}”`,
   youReceive: "You receive",
   fee: "Network fee",

@@ -4,7 +4,7 @@ import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { ledgerWithDecoys } from "../session/testing/decoys.ts";
 import { TestBrowser } from "../session/testing/test-browser.ts";
-import { isRepeatedInHistory } from "./recent-payments.ts";
+import { isNewRecipient, isRepeatedInHistory } from "./recent-payments.ts";
 
 const MOB = 10n ** 12n;
 
@@ -27,4 +27,9 @@ test("the history shows an equal payment from another device", async () => {
   expect(isRepeatedInHistory(account.view.value, payee, { value: MOB, tokenId: 0n }, later)).toBe(false);
   expect(isRepeated(payee, 2n * MOB)).toBe(false);
   expect(isRepeated("00".repeat(16), MOB)).toBe(false);
+
+  const view = account.view.value;
+  expect(isNewRecipient(view, payee)).toBe(false);
+  expect(isNewRecipient(view, "00".repeat(16))).toBe(true);
+  expect(isNewRecipient({ ...view, historyState: "partial" }, "00".repeat(16))).toBe(false);
 });

@@ -16,10 +16,19 @@ export interface ReviewFactsProps {
   readonly facts?: readonly (Fact | undefined)[] | undefined;
   /** The title of the notice that reports a failure. */
   readonly failed?: string | undefined;
+  /** Whether to omit the account, because the page names it elsewhere. */
+  readonly hidesAccount?: boolean | undefined;
 }
 
 /** Shows a review's fee and the amounts that depend on it, or the reason that the spend failed. */
-export function ReviewFacts({ review: { state }, pays, receives, facts = [], failed }: ReviewFactsProps) {
+export function ReviewFacts({
+  review: { state },
+  pays,
+  receives,
+  facts = [],
+  failed,
+  hidesAccount,
+}: ReviewFactsProps) {
   const { network, settings } = useSession();
   const { balances } = useAccount().view.value;
   const account = useAccountFact();
@@ -39,7 +48,7 @@ export function ReviewFacts({ review: { state }, pays, receives, facts = [], fai
   return (
     <Facts
       facts={[
-        account,
+        hidesAccount ? undefined : account,
         { name: messages.fee, value: money((fee) => fee) },
         pays && { name: messages.total, value: <strong>{money((fee) => pays.value + fee)}</strong> },
         pays &&

@@ -533,7 +533,7 @@ export const pay: Pick<
     earlierPaymentText: (amount) =>
       `Deine Zahlung über ${amount} ist noch nicht bestätigt. Wenn du fortfährst, könnten beide Zahlungen ausgeführt werden.`,
     viewPayment: "Zahlung anzeigen",
-    fromAccount: (name) => `Die Zahlung stammt von deinem Konto „${name}“.`,
+    fromAccount: (name) => `Die frühere Zahlung stammt von deinem Konto „${name}“.`,
     switchedTo: (name) => `Zum Konto „${name}“ gewechselt`,
     youReceive: "Du erhältst",
     fee: "Netzwerkgebühr",

@@ -519,7 +519,7 @@ export const pay: Pick<
     earlierPaymentText: (amount) =>
       `Tu pago de ${amount} no se ha confirmado. Si continúas, podrían completarse los dos pagos.`,
     viewPayment: "Ver pago",
-    fromAccount: (name) => `El pago es de tu cuenta “${name}”.`,
+    fromAccount: (name) => `El pago anterior es de tu cuenta “${name}”.`,
     switchedTo: (name) => `Cambiaste a la cuenta “${name}”`,
     youReceive: "Recibes",
     fee: "Comisión de red",

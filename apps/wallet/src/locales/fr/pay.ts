@@ -532,7 +532,7 @@ export const pay: Pick<
     earlierPaymentText: (amount) =>
       `Votre paiement de ${amount} n’a pas été confirmé. Si vous continuez, les deux paiements pourraient aboutir.`,
     viewPayment: "Voir le paiement",
-    fromAccount: (name) => `Le paiement provient de votre compte « ${name} ».`,
+    fromAccount: (name) => `Le paiement précédent provient de votre compte « ${name} ».`,
     switchedTo: (name) => `Le compte « ${name} » est maintenant sélectionné`,
     youReceive: "Vous recevez",
     fee: "Frais de réseau",

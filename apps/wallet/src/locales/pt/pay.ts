@@ -502,7 +502,7 @@ export const pay: Pick<
     earlierPaymentText: (amount) =>
       `Seu pagamento de ${amount} ainda não foi confirmado. Se você continuar, os dois pagamentos podem ser concluídos.`,
     viewPayment: "Ver pagamento",
-    fromAccount: (name) => `O pagamento é da sua conta “${name}”.`,
+    fromAccount: (name) => `O pagamento anterior é da sua conta “${name}”.`,
     switchedTo: (name) => `Você mudou para a conta “${name}”`,
     youReceive: "Você recebe",
     fee: "Taxa de rede",

@@ -5,7 +5,7 @@ import { getIntents } from "./use-intents.ts";
  * Returns the account that has a payment, in its journal or as a spend that the user has confirmed. Two accounts can
  * try to claim one gift under the same id, so the current account comes first.
  *
- * @throws the errors of a store or of the vault, because the payment may be in the account that could not be read
+ * @throws a store's errors, because the payment may be in the account that could not be read
  */
 export async function findPayer(session: Session, id: string): Promise<OpenAccount | undefined> {
   const current = session.account.value;
