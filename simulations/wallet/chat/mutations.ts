@@ -127,8 +127,8 @@ export const CHAT_MUTATIONS: readonly Mutation<Property>[] = [
     "close-drops-payment",
     "droppedSilently",
     `${PAGE}/review.ts`,
-    "const paid = await outbox.keepOpenFor(start())",
-    "await context.requireOpen(order); closing.throwIfAborted(); const paid = await outbox.keepOpenFor(start())",
+    "const started = await outbox.keepOpenFor(start())",
+    "await context.requireOpen(order); closing.throwIfAborted(); const started = await outbox.keepOpenFor(start())",
   ),
   plant("first-loaded-copy-wins", "unequalBubbles", `${PAGE}/bubbles.ts`, ".sort(compareCopies)", ""),
   plant(
