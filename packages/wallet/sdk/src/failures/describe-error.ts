@@ -18,6 +18,9 @@ const INVALID_BACKUP = "This wallet file is incomplete or damaged.";
 const NOTE_TOO_LONG = "The note is too long.";
 const UNPAYABLE = "This address cannot receive payments. Ask the recipient for another one.";
 const CATCHING_UP = "The wallet is still catching up with the network. Check back in a minute.";
+const GIFT_PENDING = "This gift is not ready yet. Check back in a minute.";
+const GIFT_CLAIMED = "This gift has already been claimed or cancelled.";
+const GIFT_CANCELLED = "The sender has canceled this gift.";
 const RESTORE = "Restore the wallet from its recovery phrase.";
 
 /** The codes whose sentences imply that the payment has failed, so they need the outcome `unpaid`. */
@@ -47,9 +50,9 @@ const BY_REASON: Readonly<Record<SdkFailureReason, string>> = {
   outdated: "Update the app to continue.",
   storage: "The wallet cannot use this device's storage.",
   tooYoung: "The network is not ready for private payments yet.",
-  giftClaimed: "This gift has already been claimed or cancelled.",
-  giftCancelled: "The sender has canceled this gift.",
-  giftPending: "This gift is not ready yet. Check back in a minute.",
+  giftClaimed: GIFT_CLAIMED,
+  giftCancelled: GIFT_CANCELLED,
+  giftPending: GIFT_PENDING,
   giftInvalid: "This gift code is not valid.",
   offerGone: "This offer is no longer available.",
   offerInvalid: "This offer is not valid.",
@@ -126,9 +129,9 @@ const BY_DETAIL: Readonly<Partial<Record<SdkErrorCode, Readonly<Record<string, s
   },
   InvalidGift: { otherAccount: "Only the sender can cancel this gift." },
   GiftUnavailable: {
-    pending: BY_REASON.giftPending,
-    claimed: BY_REASON.giftClaimed,
-    cancelled: BY_REASON.giftCancelled,
+    pending: GIFT_PENDING,
+    claimed: GIFT_CLAIMED,
+    cancelled: GIFT_CANCELLED,
   },
   InvalidOffer: { otherAccount: "Only the wallet that created this offer can do that." },
   OfferUnavailable: {

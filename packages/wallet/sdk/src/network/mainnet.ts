@@ -39,7 +39,7 @@ export const mainnet: Network = {
   fog: {
     reportUrl: "fog://fog.prod.mobilecoinww.com",
     reportId: "",
-    authoritySpki: base64.decode(FOG_AUTHORITY),
+    authoritySpki: /* @__PURE__ */ base64.decode(FOG_AUTHORITY),
   },
   // signalapp/Signal-Android, MobileCoinMainNetConfig.java. Addresses from older Signal for iOS releases also have it.
   reportServers: ["fog://fog-rpt-prd.namda.net"],

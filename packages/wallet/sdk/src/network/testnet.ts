@@ -36,7 +36,7 @@ export const testnet: Network = {
   fog: {
     reportUrl: "fog://fog.test.mobilecoin.com",
     reportId: "",
-    authoritySpki: base64.decode(FOG_AUTHORITY),
+    authoritySpki: /* @__PURE__ */ base64.decode(FOG_AUTHORITY),
   },
   // signalapp/Signal-Android, MobileCoinTestNetConfig.java; signalapp/Signal-iOS, MobileCoinAPI+Configuration.swift
   reportServers: ["fog://fog-rpt-stg.namda.net"],
