@@ -151,6 +151,22 @@ describe("the client package", () => {
     );
   });
 
+  test("has source maps that lead a stack trace to the right line", async () => {
+    const script = `import { memoryStore, parseAmount } from "${CLIENT}";
+      try { parseAmount("five"); } catch (error) { console.log(error.stack); }
+      await memoryStore().get("?").catch((error) => console.log(error.stack));`;
+    const args = ["--enable-source-maps", "--input-type=module", "-e", script];
+    const { stdout } = await run(process.execPath, args, { cwd: app });
+    for (const [file, code] of [
+      ["parse-amount.ts", "throw new SdkError("],
+      ["store/memory-store.ts", "requireStoreName(name);"],
+    ]) {
+      const line = Number(new RegExp(`sdk/${file}:(\\d+)`).exec(stdout.replaceAll("\\", "/"))?.[1]);
+      const source = readFileSync(join(root, `packages/wallet/sdk/src/${file}`), "utf8");
+      expect(source.split("\n")[line - 1]).toContain(code);
+    }
+  });
+
   test("has declarations that need no other package", async () => {
     const entries = ["", "/files", "/react-native", "/service", "/worker"];
     writeFileSync(join(app, "entries.ts"), entries.map((entry) => `import "${CLIENT}${entry}";\n`).join(""));

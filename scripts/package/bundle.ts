@@ -135,11 +135,17 @@ function createPackagePlugin(root: string, files: PackageFiles, options: BundleO
     load(id) {
       if (!id.startsWith(OWN)) return null;
       const path = id.slice(OWN.length);
-      return readModule(files, path).replace(ADDRESS, (address) => PLACEHOLDER + resolvePath(path, address));
+      const code = readModule(files, path).replace(
+        ADDRESS,
+        (address) => PLACEHOLDER + resolvePath(path, address),
+      );
+      if (!options.output?.sourcemap) return code;
+      return { code, map: files.has(`${path}.map`) ? readModule(files, `${path}.map`) : { mappings: "" } };
     },
     renderChunk(code, { fileName }) {
       const toBuiltFolder = "../".repeat(fileName.split("/").length - 1) || "./";
-      return code.replaceAll(PLACEHOLDER, toBuiltFolder);
+      // No line moves, so the source map stays valid.
+      return { code: code.replaceAll(PLACEHOLDER, toBuiltFolder), map: null };
     },
   };
 }
@@ -156,7 +162,8 @@ function dropBareChunkImports(): Plugin {
     generateBundle(_options, bundle) {
       for (const file of Object.values(bundle)) {
         if (file.type !== "chunk") continue;
-        file.code = file.code.replace(/^import "(\.[^"]+)";\n/gm, (statement, specifier: string) =>
+        // The empty line keeps the source map valid.
+        file.code = file.code.replace(/^import "(\.[^"]+)";$/gm, (statement, specifier: string) =>
           resolvePath(file.fileName, specifier) in bundle ? "" : statement,
         );
       }

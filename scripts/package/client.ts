@@ -5,7 +5,9 @@ import type { MinifyOptions, Plugin } from "rolldown";
 import { readModule } from "./bundle.ts";
 import { bundleLibrary } from "./library.ts";
 import { createRootExport, selectCommonFields } from "./manifests.ts";
+import { pruneDeclarations } from "./prune-declarations.ts";
 import { BUILT_FOLDER, builtPath, type PackageFiles, pathTo, relinkImports } from "./published.ts";
+import { addSourceMaps } from "./source-maps.ts";
 import { entriesOf, type Manifest, readManifest, type WorkspacePackage } from "./workspace.ts";
 
 /** The client package's name, without its scope. */
@@ -116,13 +118,13 @@ async function bundleScripts(
     // A comment with each module's path would add to the code that a program loads.
     hasModuleComments: false,
     plugins: [omitS3Client()],
-    output: { minify: MINIFY },
+    output: { minify: MINIFY, sourcemap: "hidden" },
   });
   const imported = chunks.flatMap(({ imports, dynamicImports }) => [...imports, ...dynamicImports]);
   const library = imported.find((specifier) => SERVER_LIBRARY.test(specifier));
   if (library !== undefined)
     throw new Error(`the client package has no dependencies, but its code needs ${library}`);
-  return { files, peers };
+  return { files: addSourceMaps(files, chunks), peers };
 }
 
 /** Returns a plugin that replaces the large AWS SDK, which is loaded only for some `s3:` archives, with an error. */
@@ -173,7 +175,7 @@ function collectDeclarations(
     });
     files.set(`${TYPES_DIRECTORY}/${path}`, omitFullPackageExamples(linked));
   }
-  return files;
+  return pruneDeclarations(files, entries.map(toDeclaration));
 }
 
 /** Returns a library's declarations without their documentation, because the client package exports none of their names. */

@@ -19,7 +19,7 @@ export async function buildCombinedPackage(
   packages: readonly WorkspacePackage[],
 ): Promise<PackageFiles> {
   const library = await bundleEntryPoints(root, built, packages);
-  const unchanged = [...built].filter(([path]) => !isScript(built, path));
+  const unchanged = [...built].filter(([path]) => !isScript(built, path) && !path.endsWith(".js.map"));
   return new Map([...unchanged, ...library.files, ...(await bundlePrograms(root, built))]);
 }
 

@@ -11,7 +11,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { join, posix, relative } from "node:path";
+import { basename, join, posix, relative } from "node:path";
 import { bundleEnclave, listBundledPackages } from "@mobilecoin-ts/enclave";
 import { transform } from "esbuild";
 import { licencesOf } from "../apps/licences.ts";
@@ -82,8 +82,10 @@ export async function compileWorkspace(
   for (const path of sources.map((source) => source.replaceAll("\\", "/")).sort()) {
     modules.set(`${builtPath(path)}.d.ts`, readFileSync(join(output, `${path}.d.ts`), "utf8"));
     const file = join(root, `${path}.ts`);
-    const source = (await GENERATED.get(`${path}.ts`)?.(file, target)) ?? readFileSync(file, "utf8");
-    modules.set(`${builtPath(path)}.js`, await javaScriptOf(source, file, target, commit));
+    const generated = await GENERATED.get(`${path}.ts`)?.(file, target);
+    const { code, map } = await javaScriptOf(generated ?? readFileSync(file, "utf8"), file, target, commit);
+    modules.set(`${builtPath(path)}.js`, code);
+    if (generated === undefined) modules.set(`${builtPath(path)}.js.map`, map);
   }
   const verbatim = new Map<string, Uint8Array>(
     data.map((path) => [builtPath(path), readFileSync(join(root, path))]),
@@ -146,9 +148,11 @@ async function javaScriptOf(
   file: string,
   target: string[],
   commit: string | undefined,
-): Promise<string> {
-  const { code } = await transform(source, {
-    sourcefile: file,
+): Promise<{ readonly code: string; readonly map: string }> {
+  return transform(source, {
+    sourcefile: basename(file),
+    sourcemap: "external",
+    sourcesContent: false,
     loader: "ts",
     tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
     target,
@@ -157,7 +161,6 @@ async function javaScriptOf(
     charset: "utf8",
     ...(commit === undefined ? {} : { define: { "process.env.GIT_COMMIT": JSON.stringify(commit) } }),
   });
-  return code;
 }
 
 /**

@@ -62,6 +62,8 @@ export function linkBuiltFiles(
 ): PackageFiles {
   const files = new Map<string, string | Uint8Array>(
     [...modules].map(([path, text]) => {
+      if (path.endsWith(".map"))
+        return [path, publishedMap(text, modules.get(path.replace(/\.map$/, "")) ?? "")];
       const link = (specifier: string): string =>
         specifier.startsWith(SCOPE) ? pathTo(`${locateEntry(specifier)}.js`, path) : specifier;
       return [path, published(path, text, link)];
@@ -123,6 +125,11 @@ function publishedDeclaration(text: string): string {
 function publishedScript(text: string): string {
   const script = text.replace(PROGRAM, "$1.js");
   return USES_DISPOSE_SYMBOLS.test(text) ? addPrelude(script, `${DISPOSE_SYMBOLS}\n`) : script;
+}
+
+/** Returns the source map of a published script. Only the prelude moves lines, and a semicolon maps an empty line. */
+function publishedMap(map: string, script: string): string {
+  return USES_DISPOSE_SYMBOLS.test(script) ? map.replace('"mappings": "', "$&;") : map;
 }
 
 /** Inserts code at the start of a script, after any shebang or `"use client"` directive, which must stay first. */
