@@ -59,7 +59,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["network/http/"],
     ["network/"],
     ["tokens.ts"],
-    ["amounts.ts", "parse-amount.ts"],
+    ["amounts.ts", "parse-amount.ts", "to-json.ts"],
     ["sync/binding/"],
     ["sync/fog/", "sync/ledger/", "sync/schedule/"],
     ["sync/"],
