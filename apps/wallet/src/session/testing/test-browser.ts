@@ -1,5 +1,5 @@
 import { generateMnemonic } from "@mobilecoin-ts/account";
-import { type FogAccess, type LedgerAccess, mainnet, memoryStore } from "@mobilecoin-ts/sdk";
+import { type FogAccess, type LedgerAccess, mainnet, memoryStore, type Store } from "@mobilecoin-ts/sdk";
 import { onTestFinished } from "vitest";
 import type { DeviceGate } from "../../vault/device-gate.ts";
 import type { PageVault } from "../../vault/page-vault.ts";
@@ -16,7 +16,7 @@ export class TestBrowser {
   readonly #vaultStore = memoryStore();
   #walletRecords = memoryStore();
   /** Open tabs share this store, so they too lose its records. */
-  readonly #walletStore: ReturnType<typeof memoryStore> = {
+  readonly #walletStore: Store = {
     get: (name) => this.#walletRecords.get(name),
     names: (prefix) => this.#walletRecords.names(prefix),
     update: (name, change) => this.#walletRecords.update(name, change),

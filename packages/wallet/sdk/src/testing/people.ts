@@ -4,6 +4,7 @@ import { type Tx, txHash } from "@mobilecoin-ts/transaction";
 import type { PreparedPayment } from "../payments/model/prepared-payment.ts";
 import type { Payment } from "../payments/payment.ts";
 import { memoryStore } from "../store/memory-store.ts";
+import type { Store } from "../store/store.ts";
 import { openWallet } from "../wallet/open-wallet.ts";
 import type { OpenWallet } from "../wallet/opened-wallet.ts";
 import { MemoryLedger } from "./memory-ledger.ts";
@@ -33,7 +34,7 @@ export function ledgerOfStrangers(outputs = 60): MemoryLedger {
 export function walletOf(
   account: AccountKey,
   network: MemoryLedger,
-  store = memoryStore(),
+  store: Store = memoryStore(),
 ): Promise<OpenWallet> {
   return openWallet({ account, network, store });
 }
