@@ -34,7 +34,9 @@ let store: Store;
 beforeEach(() => {
   respond = serve(first);
   store = memoryStore();
-  vi.stubGlobal("fetch", (_url: unknown, { signal }: { signal: AbortSignal }) => respond(signal));
+  vi.stubGlobal("fetch", (url: unknown, { signal }: { signal: AbortSignal }) =>
+    (url === URL ? respond : disconnect)(signal),
+  );
 });
 
 afterEach(() => {
