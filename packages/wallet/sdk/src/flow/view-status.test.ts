@@ -20,6 +20,13 @@ test.each<[string, StatusFacts, string]>([
   ["no record, cancelled elsewhere", { evidence: "cancelled" }, "cancelled"],
   ["no record, contested", { evidence: "contested" }, "unknown"],
   ["paid after a stop", { ...paid, isStopped: true }, "paid"],
+  ["paid, confirmed again", { ...paid, attempt: "running" }, "paid"],
+  ["paid before its cancellation", { ...paid, isStopped: true, isCancelling: true }, "paid"],
+  [
+    "stopped, confirmed again",
+    { ...unpaid, isStopped: true, attempt: "running", hasFeeRisen: true },
+    "pending review cancel",
+  ],
   ["not saved yet", { ...unsaved, attempt: "running" }, "pending"],
   ["failed before its save", unsaved, "unpaid review"],
   ["failed before its save, outcome unknown", { ...unsaved, wasReportedUnknown: true }, "unknown review"],

@@ -35,7 +35,7 @@ export function isFinal(status: Status | undefined): boolean {
 /** Returns the status to show for a payment, and whether to offer each action. */
 export function decideView(facts: StatusFacts): { status: Status; canReview: boolean; canCancel: boolean } {
   const status = decideStatus(facts);
-  if (isFinal(status) || status === "absent") return { status, canReview: false, canCancel: false };
+  if (isFinal(status)) return { status, canReview: false, canCancel: false };
   if (facts.isStopped && facts.attempt !== "running") {
     // No other device has a key that the wallet created, so a stop is enough.
     const isGivenUp = status === "unpaid" && facts.isKeyless === true;

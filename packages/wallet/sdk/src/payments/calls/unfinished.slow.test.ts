@@ -31,7 +31,7 @@ async function setUp() {
     await expect(review.confirm()).rejects.toMatchObject({ code: "NodeUnavailable" });
     return review.id;
   };
-  return { wallet, open, fail, list: async () => (await wallet.history()).unfinished };
+  return { ledger, wallet, open, fail, list: async () => (await wallet.history()).unfinished };
 }
 
 test("calls stay in their order if the clock steps back", async () => {
@@ -59,6 +59,30 @@ test("a stop ends a call only if the wallet created its key", async () => {
   const ids = [await fail(MOB), await fail(2n * MOB, { idempotencyKey: "order-1" })];
   for (const id of ids) await wallet[INTERNALS].stop(id);
   expect(await list()).toEqual(["order-1"]);
+});
+
+test.each([false, true])(
+  "a sent call stays listed, and after it expires unless it was stopped (%s)",
+  async (stops) => {
+    const { ledger, wallet, list } = await setUp();
+    const review = await wallet.review({ to, amount: MOB });
+    ledger.fate = "rejected";
+    await expect(review.confirm()).rejects.toMatchObject({ code: "Rejected" });
+    if (stops) await wallet[INTERNALS].stop(review.id);
+    expect(await list()).toEqual([review.id]);
+    for (let i = 0; i < 60; i++) ledger.fund(to, [1n]);
+    await wallet.sync();
+    expect((await wallet.payment(review.id))?.outcome).toBe("unpaid");
+    expect(await list()).toEqual(stops ? [] : [review.id]);
+  },
+);
+
+test("a paid call is not listed, even if its entry is not on the first page", async () => {
+  const { ledger, wallet } = await setUp();
+  await (await wallet.review({ to, amount: MOB })).confirm();
+  ledger.fund(wallet.address, [MOB]);
+  await wallet.sync();
+  expect((await wallet.history({ limit: 1 })).unfinished).toEqual([]);
 });
 
 test.each(["paid", "cancelled"])(
