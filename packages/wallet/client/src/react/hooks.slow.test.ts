@@ -554,7 +554,8 @@ test("a rejected review does not warn that the payment may have gone through", a
 test("orders with different keys can be pending together, and each view shows its own", async () => {
   const wallet = await openSynced();
   ledger.fate = "forgotten";
-  const [first, second] = [await send(wallet, invoice, "order-1"), await send(wallet, invoice, "order-2")];
+  const first = await send(wallet, invoice, "order-1");
+  const second = await send(wallet, { ...invoice, amount: "2 MOB" }, "order-2");
   await poll(() => wallet.openPayments.filter(({ txHash }) => txHash !== undefined).length).toBe(2);
   await poll(() => ledger.proposed.length).toBeGreaterThan(1);
   ledger.fates.push("appended");
