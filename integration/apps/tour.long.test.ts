@@ -110,7 +110,7 @@ describe.skipIf(chromiumPath === undefined)("the devnet's tour", () => {
       await page.getByRole("button", { name: "Get coins" }).click();
     };
     await submit("<b>");
-    await page.getByText(/^Not paid: .*address cannot be read/).waitFor();
+    await page.getByText("This is not a complete MobileCoin address.").waitFor();
     await submit(` ${wallet.address} `);
     await page.getByText(/^Paid:/).waitFor();
     expect(formatAmount((await wallet.sync()).amounts().total)).toBe("100 MOB");

@@ -23,10 +23,24 @@ test.each(GUIDES)("%s shows no path in place of a link, and no diagram source", 
   expect(readPage(path)).not.toMatch(/ in the manual\)|flowchart/);
 });
 
+test("no page names another page by its path in place of a link", () => {
+  expect(
+    pages.filter((path) =>
+      /<\/code> in the manual\)|<span title="[^".]*\.md"|href="source:/.test(readPage(path)),
+    ),
+  ).toEqual([]);
+});
+
+test("links to the devnet follow the port that serves the page", () => {
+  const links = pages.flatMap((path) => findLinks(readPage(path)));
+  expect(links.filter((href) => href.includes("localhost:3100"))).toEqual([]);
+  expect(readPage("guides/docs/web-wallet.html")).toContain('<a href="/wallet/">this devnet’s /wallet/</a>');
+});
+
 test("every link and image leads to a served file, and every anchor exists", () => {
   const isServed = ({ pathname, hash }: URL) => {
     const path = pathname.slice(1);
-    if (hash === "") return path === "" || files.has(path);
+    if (hash === "") return path === "" || path === "wallet/" || files.has(path);
     return readPage(path).includes(` id="${decodeURIComponent(hash.slice(1))}"`);
   };
   const broken = pages

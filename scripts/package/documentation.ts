@@ -120,7 +120,7 @@ function linkToRelease(text: string, source: string, release: Release): string {
 }
 
 /** Returns the page at `source` with each relative link and image replaced by the result of `format`. */
-function replaceLinks(text: string, source: string, format: (link: Link) => string): string {
+export function replaceLinks(text: string, source: string, format: (link: Link) => string): string {
   return text.replace(
     CODE_OR_LINK,
     (code, prefix: string, label: string, href?: string, anchor: string = "") => {

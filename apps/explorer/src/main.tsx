@@ -5,14 +5,15 @@ import { signal } from "@preact/signals";
 import { render } from "preact";
 import { catalogs } from "./locales/index.ts";
 import { Frame } from "./shell/frame.tsx";
-import { findServedAddress, storeApiUrl, storedApiUrl } from "./source/api-address.ts";
+import { TourLink } from "./shell/tour-link.tsx";
+import { findServed, storeApiUrl, storedApiUrl } from "./source/api-address.ts";
 import { ExplorerContext, openExplorer } from "./source/explorer.ts";
 import { httpApi } from "./source/explorer-api.ts";
 import { Verifier } from "./verify/verifier.ts";
 import { startWorker } from "./verify/worker/start-worker.ts";
 
-const [served] = await Promise.all([
-  findServedAddress(document.baseURI),
+const [{ address: served, tour }] = await Promise.all([
+  findServed(document.baseURI),
   beginWithNewest(),
   initLanguage(catalogs),
 ]);
@@ -27,6 +28,7 @@ function readFrom(address: string): void {
 function App() {
   return (
     <ExplorerContext value={explorer.value.value}>
+      {tour !== undefined && <TourLink url={tour} />}
       <Frame servedAddress={served} onAddress={readFrom} />
     </ExplorerContext>
   );

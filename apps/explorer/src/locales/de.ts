@@ -322,6 +322,8 @@ export const catalog = {
       "Der Server hat einige zuvor gemeldete Blöcke nicht mehr, daher hat der Explorer seine Daten neu geladen. Nach dem Zurücksetzen eines Devnets ist das normal. In einem öffentlichen Netzwerk sind Blöcke endgültig. Dort empfiehlt sich der Vergleich mit einem anderen Explorer.",
     dismiss: "Schließen",
     noPage: "Diese Seite gibt es nicht.",
+    localNetwork: "Lokales Testnetzwerk",
+    backToTour: "Zurück zur Tour",
     toBlocks: "Neueste Blöcke anzeigen",
     title: "Seite nicht gefunden",
     drop: "Datei zum Prüfen hier ablegen",

@@ -324,6 +324,8 @@ export const catalog = {
       "El servidor ya no tiene algunos bloques que había notificado, por lo que el explorador ha recargado sus datos. Es normal tras revertir una devnet. En una red pública, los bloques son definitivos, así que conviene comparar con otro explorador.",
     dismiss: "Cerrar",
     noPage: "Esta página no existe.",
+    localNetwork: "Red de prueba local",
+    backToTour: "Volver al recorrido",
     toBlocks: "Ver últimos bloques",
     title: "Página no encontrada",
     drop: "Suelta el archivo para verificarlo",

@@ -332,6 +332,8 @@ export const catalog = {
       "Le serveur n’a plus certains blocs qu’il avait signalés. L’explorateur a donc rechargé ses données. C’est normal après la restauration d’un devnet. Sur un réseau public, les blocs sont définitifs. Comparez alors avec un autre explorateur.",
     dismiss: "Fermer",
     noPage: "Cette page n’existe pas.",
+    localNetwork: "Réseau de test local",
+    backToTour: "Retour à la visite guidée",
     toBlocks: "Voir les derniers blocs",
     title: "Page introuvable",
     drop: "Déposez le fichier pour le vérifier",

@@ -318,6 +318,8 @@ export const catalog = {
       "O servidor não tem mais alguns blocos que havia informado, por isso o explorador recarregou os dados. Isso é normal depois que uma devnet é revertida. Em uma rede pública, os blocos são definitivos, então compare com outro explorador.",
     dismiss: "Fechar",
     noPage: "Esta página não existe.",
+    localNetwork: "Rede de teste local",
+    backToTour: "Voltar ao tour",
     toBlocks: "Ver últimos blocos",
     title: "Página não encontrada",
     drop: "Solte o arquivo para verificá-lo",

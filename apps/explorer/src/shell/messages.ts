@@ -9,6 +9,8 @@ export const messages = defineMessages("shell", {
   replaced: "The chain has changed",
   replacedDetail:
     "The server no longer has some blocks that it reported earlier, so the explorer has reloaded its data. This is normal after a devnet is reverted. On a public network, blocks are final, so compare with another explorer.",
+  localNetwork: "Local test network",
+  backToTour: "Back to the tour",
   dismiss: "Dismiss",
   noPage: "This page doesn’t exist.",
   toBlocks: "View latest blocks",

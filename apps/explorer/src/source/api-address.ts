@@ -7,27 +7,41 @@ import { ApiFailure, httpApi } from "./explorer-api.ts";
 const STORAGE_KEY = "explorer-api";
 /** How long the search for the API may delay the first render. */
 const PROBE_TIMEOUT_MS = 3_000;
+/** The `Link` header with which a devnet's status response points to the tour, in the page's parent directory. */
+const TOUR_LINK = '<../../../>; rel="up"';
+
+/** The services of the page's own server. */
+export interface Served {
+  /** The default API URL. */
+  readonly address: string;
+  /** The URL of the tour, if the server is a devnet that has one. */
+  readonly tour?: string | undefined;
+}
 
 /**
- * Returns the default API URL. `mobilecoin explorer` serves `api/v1` in the page's own directory, under whichever path
- * a proxy publishes it. A devnet or a static host serves it in the parent directory.
+ * Finds the API of the page's server. `mobilecoin explorer` and a devnet serve `api/v1` in the page's own directory,
+ * under whichever path a proxy publishes it. A static host serves it in the parent directory.
  */
-export async function findServedAddress(page: string): Promise<string> {
+export async function findServed(page: string): Promise<Served> {
   const inside = new URL("api/v1", page).href;
   const beside = new URL("../api/v1", page).href;
-  if (inside === beside) return inside;
+  if (inside === beside) return { address: inside };
   const key = `${STORAGE_KEY} ${inside}`;
   let found = inside;
+  let tour: string | undefined;
+  const readLink = ({ headers }: Response) => {
+    if (headers.get("link") === TOUR_LINK) tour = new URL("..", page).href;
+  };
   try {
-    await httpApi(inside, PROBE_TIMEOUT_MS).get("/status", responses.status);
+    await httpApi(inside, PROBE_TIMEOUT_MS, readLink).get("/status", responses.status);
   } catch (error) {
     if (!(error instanceof ApiFailure)) throw error;
     // An outage says nothing about the host's layout, so use the result of the last visit.
-    if (error.retryable) return storedPreference(key) === beside ? beside : inside;
+    if (error.retryable) return { address: storedPreference(key) === beside ? beside : inside };
     found = beside;
   }
   storePreference(key, found);
-  return found;
+  return { address: found, tour };
 }
 
 /**

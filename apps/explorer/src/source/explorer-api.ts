@@ -45,8 +45,16 @@ export interface LiveListener {
 const REQUEST_TIMEOUT_MS = 20_000;
 const RECONNECT_DELAY_MS = 10_000;
 
-/** Creates an HTTP client for an explorer API. A server on another origin must allow CORS requests. */
-export function httpApi(address: string, timeoutMs = REQUEST_TIMEOUT_MS): ExplorerApi {
+/**
+ * Creates an HTTP client for an explorer API. A server on another origin must allow CORS requests.
+ *
+ * @param onResponse Called with each successful response, before its body is read.
+ */
+export function httpApi(
+  address: string,
+  timeoutMs = REQUEST_TIMEOUT_MS,
+  onResponse?: (response: Response) => void,
+): ExplorerApi {
   async function answer(path: string): Promise<Response> {
     let response: Response;
     try {
@@ -54,8 +62,9 @@ export function httpApi(address: string, timeoutMs = REQUEST_TIMEOUT_MS): Explor
     } catch (cause) {
       throw new ApiFailure("Unreachable", `cannot reach ${address}`, cause);
     }
-    if (response.ok) return response;
-    throw await refusal(address, response);
+    if (!response.ok) throw await refusal(address, response);
+    onResponse?.(response);
+    return response;
   }
   return {
     address,

@@ -1,8 +1,10 @@
-import { parseAmount, requestTestFunds } from "@mobilecoin-ts/client/worker";
-import { reasonOf } from "@mobilecoin-ts/runtime";
 import { Button, Field } from "@mobilecoin-ts/ui";
 import { type Signal, useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
+import { type FaucetProblem, submitFaucetForm } from "../payment/devnet.ts";
+
+const PAID = { text: "Paid: the funds are now visible to the wallet." };
+const UNREACHABLE = { text: "The faucet didn’t respond. Check that the devnet is running, and try again." };
 
 const isRequested = () => location.hash === "#faucet";
 
@@ -14,7 +16,7 @@ export function FaucetForm() {
   const address = useSignal("");
   const amount = useSignal("100");
   const isBusy = useSignal(false);
-  const result = useSignal("");
+  const result = useSignal<FaucetProblem | undefined>(undefined);
   const form = useRef<HTMLFormElement>(null);
   const isOpen = useSignal(isRequested());
 
@@ -33,38 +35,43 @@ export function FaucetForm() {
 
   const edit = (field: Signal<string>) => (text: string) => {
     field.value = text;
-    result.value = "";
+    result.value = undefined;
   };
 
   async function submit(event: Event): Promise<void> {
     event.preventDefault();
     if (isBusy.value) return;
     isBusy.value = true;
-    result.value = "";
-    try {
-      await requestTestFunds(address.value.trim(), {
-        amount: parseAmount(amount.value.trim() || "100", 0n),
-        url: location.origin,
-      });
-      result.value = "Paid: the funds are now visible to the wallet.";
-    } catch (error) {
-      result.value = `Not paid: ${reasonOf(error)}.`;
-    }
+    result.value = undefined;
+    result.value = (await submitFaucetForm(address.value, amount.value).catch(() => UNREACHABLE)) ?? PAID;
     isBusy.value = false;
   }
 
+  const { field, text } = result.value ?? {};
   return (
     <form id="faucet" class="faucet" ref={form} hidden={!isOpen.value} onSubmit={submit}>
       <div class="faucet-heading">
         <h2>Get coins for your own wallet</h2>
         <a href="#top">Close</a>
       </div>
-      <Field label="Address" value={address.value} onInput={edit(address)} />
-      <Field label="Amount" inputMode="decimal" suffix="MOB" value={amount.value} onInput={edit(amount)} />
+      <Field
+        label="Address"
+        error={field === "address" && text}
+        value={address.value}
+        onInput={edit(address)}
+      />
+      <Field
+        label="Amount"
+        error={field === "amount" && text}
+        inputMode="decimal"
+        suffix="MOB"
+        value={amount.value}
+        onInput={edit(amount)}
+      />
       <Button type="submit" busy={isBusy.value}>
         Get coins
       </Button>
-      <p role="status">{result.value}</p>
+      <p role="status">{field === undefined && text}</p>
     </form>
   );
 }

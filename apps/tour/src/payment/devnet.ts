@@ -1,9 +1,13 @@
-/** Reads the public routes of the devnet that serves the page. Every function throws if its request fails. */
+/** Calls the public routes of the devnet that serves the page. Every function throws if its request fails. */
 import { responses } from "@mobilecoin-ts/explorer-api/schemas";
-import { array, looseObject, parse, string } from "zod/mini";
+import { array, looseObject, optional, type output, parse, string } from "zod/mini";
 
 const TIMEOUT_MS = 10_000;
 const DESCRIPTION = looseObject({ consensus: array(string()) });
+/** The faucet responds only after its payment is in a block. */
+const FAUCET_TIMEOUT_MS = 120_000;
+const FAUCET_PROBLEM = looseObject({ field: optional(string()), text: string() });
+const FAUCET_RESPONSE = looseObject({ problem: optional(FAUCET_PROBLEM) });
 const INGEST_GAUGE = /^fog_ingest_gauge\{[^}]*op="last_processed_block_index"[^}]*\} (\d+)$/m;
 
 export interface Description {
@@ -72,4 +76,21 @@ export async function findOutput(publicKey: string): Promise<PublicOutput | unde
 export async function isIngested(blockIndex: bigint): Promise<boolean> {
   const [, last] = INGEST_GAUGE.exec(await (await get("/metrics/fog-ingest")).text()) ?? [];
   return last !== undefined && BigInt(last) >= blockIndex;
+}
+
+/** The reason that the faucet did not pay, and the form field to correct, if any. */
+export type FaucetProblem = output<typeof FAUCET_PROBLEM>;
+
+/** Submits the faucet's form. Returns the problem, or undefined once the faucet has paid. */
+export async function submitFaucetForm(address: string, amount: string): Promise<FaucetProblem | undefined> {
+  const response = await fetch("/faucet", {
+    method: "POST",
+    headers: { accept: "application/json" },
+    body: new URLSearchParams({ address, amount }),
+    signal: AbortSignal.timeout(FAUCET_TIMEOUT_MS),
+  });
+  const { problem } = parse(FAUCET_RESPONSE, await response.json());
+  if (!response.ok && problem === undefined)
+    throw new Error(`/faucet returned HTTP status ${response.status}`);
+  return problem;
 }

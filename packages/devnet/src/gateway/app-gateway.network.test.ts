@@ -101,8 +101,35 @@ test("responds to the static page's faucet form with a page", async () => {
   expect(paid).toHaveLength(1);
   expect(await send("<b>")).toEqual({
     status: 400,
-    page: expect.stringContaining("Not paid: address cannot be read"),
+    page: expect.stringContaining("This is not a complete MobileCoin address."),
   });
+});
+
+test.each([
+  ["", "1", "address", "Enter the address that should receive the coins."],
+  [ADDRESS.slice(1), "1", "address", expect.stringContaining("not a complete MobileCoin address")],
+  [ADDRESS, "abc", "amount", expect.stringContaining("Enter a number")],
+  [ADDRESS, "0", "amount", "Enter an amount above 0."],
+  [ADDRESS, "10001", "amount", "Enter at most 10000 MOB."],
+])("tells the tour's faucet form which field to correct: case %#", async (address, amount, field, text) => {
+  const body = new URLSearchParams({ address, amount });
+  const response = await fetch(`${url}/faucet`, {
+    method: "POST",
+    headers: { accept: "application/json" },
+    body,
+  });
+  expect([response.status, await response.json()]).toEqual([400, { problem: { field, text } }]);
+});
+
+test("serves the API in the explorer's directory, with a link to the tour if there is one", async () => {
+  const path = "/explorer/api/v1/status";
+  expect((await fetch(url + path)).headers.get("link")).toBe('<../../../>; rel="up"');
+  await using other = await start({
+    issueFogCredentials: () => ({ username: "a", password: "b" }),
+    explorer: (request, response) => response.end(request.url),
+  });
+  const response = await fetch(other.url + path);
+  expect([await response.text(), response.headers.get("link")]).toEqual(["/api/v1/status", null]);
 });
 
 test("accepts JSON under any content type, and reports errors as JSON", async () => {

@@ -62,7 +62,12 @@ export async function startAppGateway(options: AppGatewayOptions): Promise<Async
   app.get("/faucet", (c) => c.redirect("/#faucet", 303));
   app.post("/faucet", async (c) => {
     const text = await readBody(c);
-    if (text.startsWith("address=")) return showPage(c, await faucet.answer(requestOfForm(text)));
+    if (text.startsWith("address=")) {
+      const response = await faucet.answer(requestOfForm(text));
+      // The tour submits the same form from a script, and shows the problem next to its field.
+      if (c.req.header("accept") !== "application/json") return showPage(c, response);
+      return reply(c, response.status, { problem: response.problem });
+    }
     const { status, body } = await faucet.answer(parseBody(text));
     return reply(c, status, body);
   });
@@ -74,11 +79,18 @@ export async function startAppGateway(options: AppGatewayOptions): Promise<Async
   }
   mount("api/v1", explorer);
   for (const [path, directory] of archives) mount(path, staticFiles(directory, `/${path}/`));
+  const hasTour = webApps !== undefined && !needsCredentials;
   if (webApps !== undefined) {
+    // The explorer looks for its API in its own directory first, and takes its link to the tour from that response.
+    mount("explorer/api/v1", (request, response) => {
+      request.url = request.url?.slice("/explorer".length);
+      if (hasTour && request.url === "/api/v1/status") response.setHeader("link", '<../../../>; rel="up"');
+      return explorer(request, response);
+    });
     for (const name of ["wallet", "explorer"]) mount(name, staticFiles(join(webApps, name), `/${name}/`));
   }
   // The tour is the home page. It comes after the other routes, so that its files cannot hide them.
-  if (webApps !== undefined && !needsCredentials) app.use("*", nodeRoute(staticFiles(join(webApps, "tour"))));
+  if (hasTour) app.use("*", nodeRoute(staticFiles(join(webApps, "tour"))));
   app.get("/", (c) => showPage(c));
 
   // Allow any origin: apps under development can be served from anywhere, and nothing here is secret or valuable.

@@ -78,14 +78,12 @@ function describeTour({ hasWebApps, needsCredentials }: LandingPageOptions): str
   return 'The <a href="/">live tour</a> follows a private payment from phone to phone.';
 }
 
-function statusMessage({ status, body }: FaucetResponse): string {
-  if (status === 200) return "Paid: the funds are now visible to the wallet.";
-  const reason = "error" in body ? String(body.error) : "unknown error";
-  return `Not paid: ${reason.replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`)}.`;
+function statusMessage({ problem }: FaucetResponse): string {
+  return problem?.text ?? "Paid: the funds are now visible to the wallet.";
 }
 
-/** Converts the page's form to a faucet request, omitting empty fields. */
+/** Converts the page's form to a faucet request, in which an empty amount means the default. */
 export function requestOfForm(text: string): Record<string, string> {
   const filled = [...new URLSearchParams(text)].filter(([, value]) => value.trim() !== "");
-  return Object.fromEntries(filled.map(([name, value]) => [name, value.trim()]));
+  return { address: "", ...Object.fromEntries(filled.map(([name, value]) => [name, value.trim()])) };
 }
