@@ -15,3 +15,15 @@ describe.each(Object.entries({ wallet, explorer }))("the %s's translations", (ap
     expect(Object.keys(catalog).sort()).toEqual(sections.toSorted());
   });
 });
+
+test.each(Object.entries(wallet))("each of the wallet's tabs has its page's title in %s", async (_, load) => {
+  const { catalog } = await load();
+  const read = (section: string, key: string): unknown => Reflect.get(catalog[section] ?? {}, key);
+  expect(catalog.shell).toMatchObject({
+    home: read("home", "title"),
+    send: read("pay", "send"),
+    receive: read("receive", "title"),
+    contacts: read("contacts", "title"),
+    settings: read("settings", "title"),
+  });
+});

@@ -11,6 +11,7 @@ export * from "./components/empty.tsx";
 export * from "./components/facts.tsx";
 export * from "./components/field.tsx";
 export * from "./components/fold.tsx";
+export { Form, useSubmissions } from "./components/form.tsx";
 export * from "./components/hold-button.tsx";
 export * from "./components/icon.tsx";
 export * from "./components/initial.tsx";

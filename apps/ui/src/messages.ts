@@ -16,6 +16,7 @@ export const messages = defineMessages("ui", {
   verified: "Verified",
   navigation: "Main",
   optional: "optional",
+  invalidDate: "This date is incomplete or doesn’t exist",
   step: (number: number, total: number, name: string) => `Step ${number} of ${total}: ${name}`,
   showAll: "Show all",
   showLess: "Show less",

@@ -1,6 +1,7 @@
 import type { ComponentChildren, Ref } from "preact";
-import { useId } from "preact/hooks";
+import { useId, useState } from "preact/hooks";
 import { messages } from "../messages.ts";
+import { isEmpty, useSubmissions } from "./form.tsx";
 import { Icon } from "./icon.tsx";
 import "./field.css";
 
@@ -35,6 +36,8 @@ export interface FieldProps extends Common {
   readonly type?: "text" | "password" | "search" | "url" | "email" | "date" | undefined;
   /** Use `decimal` to show a numeric keypad for amounts. */
   readonly inputMode?: "text" | "decimal" | "numeric" | "search" | "url" | undefined;
+  /** Makes the field required. This error appears if its `Form` is submitted while the field is empty. */
+  readonly ifEmpty?: string | undefined;
   /** A unit or button shown inside the field, after the text. */
   readonly suffix?: ComponentChildren;
   readonly inputRef?: Ref<HTMLInputElement> | undefined;
@@ -46,7 +49,8 @@ export function Field(props: FieldProps) {
     label,
     hideLabel,
     hint,
-    error,
+    error: givenError,
+    ifEmpty,
     suffix,
     optional,
     onInput,
@@ -55,6 +59,12 @@ export function Field(props: FieldProps) {
     ...input
   } = props;
   const id = useId();
+  const isMissing = useSubmissions() > 0 && ifEmpty !== undefined && isEmpty(input.value, input.autocomplete);
+  // An incomplete or impossible date has an empty value, and typing it causes no input event.
+  const [isBadDate, setBadDate] = useState(false);
+  const checkDate = ({ currentTarget }: { readonly currentTarget: HTMLInputElement }) =>
+    setBadDate(currentTarget.validity.badInput);
+  const error = isBadDate ? messages.invalidDate : isMissing ? ifEmpty : givenError;
   return (
     <Frame id={id} label={label} hideLabel={hideLabel} hint={hint} error={error} optional={optional}>
       <div class="field-box">
@@ -65,7 +75,13 @@ export function Field(props: FieldProps) {
           {...tied(id, hint, error)}
           ref={inputRef ?? null}
           class="field-input"
-          onInput={(event) => onInput(event.currentTarget.value)}
+          required={ifEmpty !== undefined}
+          onFocusOut={checkDate}
+          onKeyUp={(event) => (isBadDate || event.key === "Enter") && checkDate(event)}
+          onInput={(event) => {
+            if (isBadDate) checkDate(event);
+            onInput(event.currentTarget.value);
+          }}
         />
         {suffix !== undefined && <span class="field-suffix">{suffix}</span>}
       </div>

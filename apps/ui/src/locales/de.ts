@@ -15,6 +15,7 @@ export const ui: UiMessages = {
   verified: "Verifiziert",
   navigation: "Hauptmenü",
   optional: "optional",
+  invalidDate: "Dieses Datum ist unvollständig oder existiert nicht",
   step: (number, total, name) => `Schritt ${number} von ${total}: ${name}`,
   showAll: "Alles anzeigen",
   showLess: "Weniger anzeigen",

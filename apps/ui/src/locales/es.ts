@@ -15,6 +15,7 @@ export const ui: UiMessages = {
   verified: "Verificado",
   navigation: "Principal",
   optional: "opcional",
+  invalidDate: "Esta fecha está incompleta o no existe",
   step: (number, total, name) => `Paso ${number} de ${total}: ${name}`,
   showAll: "Mostrar todo",
   showLess: "Mostrar menos",

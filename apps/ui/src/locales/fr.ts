@@ -15,6 +15,7 @@ export const ui: UiMessages = {
   verified: "Vérifié",
   navigation: "Menu principal",
   optional: "facultatif",
+  invalidDate: "Cette date est incomplète ou n’existe pas",
   step: (number, total, name) => `Étape ${number} sur ${total} : ${name}`,
   showAll: "Tout afficher",
   showLess: "Réduire",

@@ -15,6 +15,7 @@ export const ui: UiMessages = {
   verified: "Verificado",
   navigation: "Principal",
   optional: "opcional",
+  invalidDate: "Esta data está incompleta ou não existe",
   step: (number, total, name) => `Etapa ${number} de ${total}: ${name}`,
   showAll: "Mostrar tudo",
   showLess: "Mostrar menos",

@@ -19,6 +19,12 @@ const MAX_EDGE_WORDS = 5;
 /** The maximum number of candidates, each of which takes a call to the wallet's worker. */
 const MAX_CANDIDATES = 300;
 
+/** Matches a web link's scheme, or the end of its host if it has no scheme. */
+const WEB_LINK = /https?:\/\/|\.[a-z]{2,}\//;
+
+/** Matches the part of a link that introduces a code or an offer. */
+const WALLET_LINK = /b58\/|#\/[\w/]*\?(?:code|offer)=/;
+
 const BASE_58 = /^[1-9A-HJ-NP-Za-km-z]+$/;
 const ORDINARY_WORD = /^(?:[A-Z]?[a-z]+|[A-Z]+|\d+)$/;
 
@@ -73,6 +79,20 @@ export function listCodeLike(text: string): readonly string[] {
 
 /** Returns whether a text that contains `code` also contains a different code, which may be mistyped. */
 export function hasOtherCode(text: string, code: string): boolean {
+  // If `code` is wrapped and starts in a link, dropping the link leaves a remainder that is not another code.
+  return hasOtherPieces(text, code) && hasOtherPieces(dropUnrelatedLinks(text), code);
+}
+
+/** Removes the web links that are not a wallet's, because their ids look like pieces of codes. Whole codes in them remain. */
+export function dropUnrelatedLinks(text: string): string {
+  return text.replace(/\S+/g, (word) => {
+    const start = word.search(WEB_LINK);
+    if (start === -1 || WALLET_LINK.test(cleanPasted(word))) return word;
+    return [word.slice(0, start), ...codesIn(word.slice(start)), ""].join(",");
+  });
+}
+
+function hasOtherPieces(text: string, code: string): boolean {
   return listRuns(text).some((words) => {
     const joined = words.join("");
     const masked = joined.replaceAll(code, " ".repeat(code.length));

@@ -1,4 +1,4 @@
-import { Button, Field, go, Link, Notice, Page } from "@mobilecoin-ts/ui";
+import { Button, Field, Form, go, Link, Notice, Page } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { addressHashOf } from "../activity/entry-facts.ts";
@@ -30,7 +30,7 @@ export function AddContact({ code: initialCode = "", entry: entryId }: AddContac
   const name = useSignal(entry?.name ?? "");
   const code = useSignal(initialCode);
   const parsed = useSignal<AddressText>({ kind: "nothing" });
-  const error = useSignal<"noName" | "notSaved" | undefined>(undefined);
+  const hasFailed = useSignal(false);
   const duplicate = useSignal<Contact | undefined>(undefined);
   const busy = useSignal(false);
 
@@ -53,11 +53,9 @@ export function AddContact({ code: initialCode = "", entry: entryId }: AddContac
     };
   }, [code.value]);
 
-  const save = async (event: Event) => {
-    event.preventDefault();
+  const save = async () => {
     const trimmedName = name.value.trim();
-    error.value = trimmedName === "" ? "noName" : undefined;
-    if (trimmedName === "") return;
+    hasFailed.value = false;
     busy.value = true;
     try {
       // Text that was just pasted may not have been parsed yet.
@@ -73,7 +71,7 @@ export function AddContact({ code: initialCode = "", entry: entryId }: AddContac
       }
     } catch (failure) {
       if (failure instanceof DuplicateContactError) duplicate.value = failure.contact;
-      else error.value = "notSaved";
+      else hasFailed.value = true;
     }
     busy.value = false;
   };
@@ -82,17 +80,16 @@ export function AddContact({ code: initialCode = "", entry: entryId }: AddContac
       title={entry === undefined ? messages.add : messages.saveContact}
       back={entry === undefined ? "/people" : `/history/${encodeURIComponent(entry.id)}`}
     >
-      <form class="stack" onSubmit={save}>
+      <Form class="stack" onSubmit={save}>
         <Field
           label={messages.name}
           value={name.value}
           autoFocus
           autocomplete="off"
           maxLength={100}
-          error={error.value && messages.errors[error.value]}
+          ifEmpty={messages.errors.noName}
           onInput={(value) => {
             name.value = value;
-            error.value = undefined;
           }}
         />
         <AddressField
@@ -109,10 +106,11 @@ export function AddContact({ code: initialCode = "", entry: entryId }: AddContac
             <Link to={`/people/${encodeURIComponent(duplicate.value.id)}`}>{messages.viewContact}</Link>
           </Notice>
         )}
+        {hasFailed.value && <Notice tone="failed" title={messages.errors.notSaved} />}
         <Button type="submit" kind="main" full busy={busy.value} disabled={duplicate.value !== undefined}>
           {messages.save}
         </Button>
-      </form>
+      </Form>
     </Page>
   );
 }

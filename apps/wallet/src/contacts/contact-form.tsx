@@ -1,4 +1,4 @@
-import { Button, Field } from "@mobilecoin-ts/ui";
+import { Button, Field, Form, Notice } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
 import { type Contact, useSession } from "../session/index.ts";
 import { messages } from "./messages.ts";
@@ -13,30 +13,26 @@ export function ContactForm({ contact, onClose }: ContactFormProps) {
   const { people } = useSession();
   const name = useSignal(contact.name);
   const note = useSignal(contact.note);
-  const error = useSignal<"noName" | "notSaved" | undefined>(undefined);
-  const save = async (event: Event) => {
-    event.preventDefault();
+  const hasFailed = useSignal(false);
+  const save = async () => {
     const change = { name: name.value.trim(), note: note.value.trim() };
-    if (change.name === "") {
-      error.value = "noName";
-      return;
-    }
+    hasFailed.value = false;
     try {
       await people.change(contact.id, change);
       onClose();
     } catch {
-      error.value = "notSaved";
+      hasFailed.value = true;
     }
   };
   return (
-    <form class="stack" onSubmit={save}>
+    <Form class="stack" onSubmit={save}>
       <Field
         label={messages.name}
         value={name.value}
         autoFocus
         autocomplete="off"
         maxLength={100}
-        error={error.value && messages.errors[error.value]}
+        ifEmpty={messages.errors.noName}
         onInput={(value) => {
           name.value = value;
         }}
@@ -51,12 +47,13 @@ export function ContactForm({ contact, onClose }: ContactFormProps) {
           note.value = value;
         }}
       />
+      {hasFailed.value && <Notice tone="failed" title={messages.errors.notSaved} />}
       <div class="button-row">
         <Button onClick={onClose}>{messages.cancel}</Button>
         <Button type="submit" kind="main">
           {messages.save}
         </Button>
       </div>
-    </form>
+    </Form>
   );
 }

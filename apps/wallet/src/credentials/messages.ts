@@ -85,6 +85,7 @@ export const messages = defineMessages("credentials", {
   legacyPhrase: "This older account uses 16 groups of 4 characters instead of words.",
 
   quizText: "Enter these three words from your written copy to confirm that you can restore this account.",
+  quizMissing: "Enter this part of your recovery phrase.",
   quizWrong: "Those words don’t match your recovery phrase. Check the word numbers and try again.",
   verify: "Verify",
   phraseLost: "I can’t find my phrase",

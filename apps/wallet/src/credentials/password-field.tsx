@@ -10,6 +10,7 @@ export interface PasswordFieldProps {
   readonly isNew?: boolean;
   readonly hint?: string | undefined;
   readonly error?: string | undefined;
+  readonly ifEmpty?: string;
   /** The number of finished submissions. If the latest one leaves an error, the password is selected. */
   readonly submissions: number;
   /** Whether the field takes focus on mount. */
@@ -41,6 +42,7 @@ export function PasswordField(props: PasswordFieldProps) {
       spellcheck={false}
       {...{ label, value, onInput, error }}
       hint={hasCapsLock && !isShown ? messages.capsLock : hint}
+      ifEmpty={props.ifEmpty}
       inputRef={input}
       onKeyDown={(event) => setCapsLock(event.getModifierState("CapsLock"))}
       suffix={

@@ -1,4 +1,4 @@
-import { Button } from "@mobilecoin-ts/ui";
+import { Button, Form } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useTask } from "../errors/use-task.ts";
 import { messages } from "./messages.ts";
@@ -18,14 +18,12 @@ export interface PasswordPromptProps {
 export function PasswordPrompt({ action, isSecondary = false, onSubmit }: PasswordPromptProps) {
   const [password, setPassword] = useState("");
   const [submissions, setSubmissions] = useState(0);
-  const { isBusy, run, error } = useTask();
+  const { isBusy, run, error, clearError } = useTask();
   return (
-    <form
+    <Form
       class="credentials-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (password !== "")
-          void run(() => onSubmit(password)).then(() => setSubmissions((count) => count + 1));
+      onSubmit={() => {
+        void run(() => onSubmit(password)).then(() => setSubmissions((count) => count + 1));
       }}
     >
       <HiddenUsername />
@@ -33,13 +31,17 @@ export function PasswordPrompt({ action, isSecondary = false, onSubmit }: Passwo
         autoFocus={!isSecondary}
         label={messages.password}
         value={password}
-        onInput={setPassword}
+        ifEmpty={messages.enterPassword}
+        onInput={(text) => {
+          setPassword(text);
+          clearError();
+        }}
         error={error}
         submissions={submissions}
       />
       <Button type="submit" kind={isSecondary ? "plain" : "main"} full busy={isBusy}>
         {action}
       </Button>
-    </form>
+    </Form>
   );
 }

@@ -1,4 +1,4 @@
-import { Button, date, Field, Notice } from "@mobilecoin-ts/ui";
+import { Button, date, Field, Form, Notice } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useTask } from "../errors/use-task.ts";
 import type { VaultAccount } from "../vault/vault.ts";
@@ -30,23 +30,16 @@ export function PhraseQuiz({
   const [positions] = useState(fixedPositions ?? quizPositions(account.wordCount));
   const [answers, setAnswers] = useState<ReadonlyMap<number, string>>(new Map());
   const [result, setResult] = useState<boolean | undefined>();
-  const { isBusy, run, error } = useTask();
+  const { isBusy, run, error, clearError } = useTask();
   if (result) return <QuizDone account={account} onDone={onDone} />;
   const verify = async () => {
     const isCorrect = await check(answers);
     if (isCorrect && hasNextStep) onDone();
     else setResult(isCorrect);
   };
-  const isComplete = positions.every((position) => (answers.get(position) ?? "").trim() !== "");
   const labelOf = account.wordCount === 16 ? messages.groupLabel : messages.wordLabel;
   return (
-    <form
-      class="credentials-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isComplete) void run(verify);
-      }}
-    >
+    <Form class="credentials-form" onSubmit={() => void run(verify)}>
       <p>{messages.quizText}</p>
       {positions.map((position) => (
         <Field
@@ -56,7 +49,9 @@ export function PhraseQuiz({
           onInput={(word) => {
             setAnswers(new Map(answers).set(position, word));
             setResult(undefined);
+            clearError();
           }}
+          ifEmpty={messages.quizMissing}
           spellcheck={false}
           autocomplete="off"
         />
@@ -64,13 +59,13 @@ export function PhraseQuiz({
       {(error !== undefined || result === false) && (
         <Notice tone="failed" title={error ?? messages.quizWrong} />
       )}
-      <Button type="submit" kind="main" full busy={isBusy} disabled={!isComplete}>
+      <Button type="submit" kind="main" full busy={isBusy}>
         {messages.verify}
       </Button>
       <Button kind="quiet" full onClick={onLost}>
         {messages.phraseLost}
       </Button>
-    </form>
+    </Form>
   );
 }
 

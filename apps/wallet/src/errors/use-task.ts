@@ -1,7 +1,10 @@
 import { useState } from "preact/hooks";
 import { explainError } from "./explain-error.ts";
 
-/** Runs a form's action, one call at a time, and provides its busy state and error message. */
+/**
+ * Runs a form's action, one call at a time, and provides its busy state and error message.
+ * Call `clearError` when the input that caused the error changes.
+ */
 export function useTask(explain = explainError) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState<unknown>(undefined);
@@ -17,5 +20,6 @@ export function useTask(explain = explainError) {
       setBusy(false);
     }
   };
-  return { isBusy, run, error: error === undefined ? undefined : explain(error) };
+  const clearError = () => setError(undefined);
+  return { isBusy, run, clearError, error: error === undefined ? undefined : explain(error) };
 }

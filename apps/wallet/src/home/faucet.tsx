@@ -1,5 +1,6 @@
 import { Button, toast } from "@mobilecoin-ts/ui";
 import { useSignal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
 import { useAccount } from "../session/index.ts";
 import { messages } from "./messages.ts";
 import { type FaucetResult, requestTestFunds } from "./request-test-funds.ts";
@@ -7,12 +8,25 @@ import "./faucet.css";
 
 /** Renders a button that requests test coins from a faucet. */
 export function Faucet({ url }: { readonly url: string }) {
-  const { code, refresh } = useAccount();
+  const { code, refresh, view } = useAccount();
   const busy = useSignal(false);
   const failure = useSignal<FaucetResult | undefined>(undefined);
+  const clearFailure = () => {
+    failure.value = undefined;
+  };
+  // A failure describes one account's request over one connection, so it ends when either changes.
+  const isOffline = view.value.syncStatus.state === "offline";
+  useEffect(clearFailure, [code]);
+  useEffect(() => {
+    if (!isOffline) clearFailure();
+  }, [isOffline]);
+  useEffect(() => {
+    addEventListener("online", clearFailure);
+    return () => removeEventListener("online", clearFailure);
+  }, []);
   const request = async () => {
     busy.value = true;
-    failure.value = undefined;
+    clearFailure();
     const result = await requestTestFunds(url, code);
     busy.value = false;
     if (result === "sent") {
@@ -20,6 +34,8 @@ export function Faucet({ url }: { readonly url: string }) {
       await refresh();
     } else {
       failure.value = result;
+      // A sync finds out whether the whole network is unreachable. The wallet then notices when it returns.
+      if (result === "unreachable") await refresh();
     }
   };
   return (

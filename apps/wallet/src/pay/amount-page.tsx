@@ -1,4 +1,4 @@
-import { Button, Facts, Field, Page } from "@mobilecoin-ts/ui";
+import { Button, Facts, Field, Form, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { isRedemption } from "../codes/redemption.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
@@ -41,10 +41,9 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
       <ExpiryWarning payee={payee} />
       <PayeeNotices payee={payee} returnUrl={returnUrl} />
       <RepeatWarning payee={payee} returnUrl={returnUrl} />
-      <form
+      <Form
         class="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (isReady) onNext(amount);
         }}
       >
@@ -83,11 +82,11 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
         <UnverifiedFunds />
         <SyncNotice />
         <div class="sticky-action">
-          <Button type="submit" kind="main" full disabled={!isReady}>
+          <Button type="submit" kind="main" full disabled={error !== undefined}>
             {messages.continue}
           </Button>
         </div>
-      </form>
+      </Form>
     </Page>
   );
 }

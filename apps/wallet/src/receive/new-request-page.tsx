@@ -1,4 +1,4 @@
-import { Button, Field, language, Notice, Page } from "@mobilecoin-ts/ui";
+import { Button, Field, Form, language, Notice, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { AmountField } from "../pay/amount/amount-field.tsx";
 import { readAmount } from "../pay/amount/read-amount.ts";
@@ -32,10 +32,9 @@ export function NewRequestPage({ onCreate }: NewRequestPageProps) {
   };
   return (
     <Page title={messages.requestAmount} back="/receive">
-      <form
+      <Form
         class="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (isValid && state !== "busy") void create();
         }}
       >
@@ -46,6 +45,7 @@ export function NewRequestPage({ onCreate }: NewRequestPageProps) {
           onToken={setTokenId}
           hint={messages.amountHint}
           isFirst
+          isOptional
         />
         <Field
           label={messages.note}
@@ -61,10 +61,10 @@ export function NewRequestPage({ onCreate }: NewRequestPageProps) {
             {messages.createFailedAdvice}
           </Notice>
         )}
-        <Button type="submit" kind="main" full busy={state === "busy"} disabled={!isValid}>
+        <Button type="submit" kind="main" full busy={state === "busy"}>
           {messages.create}
         </Button>
-      </form>
+      </Form>
     </Page>
   );
 }

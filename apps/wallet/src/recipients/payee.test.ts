@@ -17,6 +17,9 @@ const other = encodePrintable({ kind: "publicAddress", address: AccountKey.rando
 const withZero = `${code.slice(0, 50)}0${code.slice(51)}`;
 const wrap = (text: string, width: number, separator: string) =>
   text.match(new RegExp(`.{1,${width}}`, "g"))!.join(separator);
+const UNRELATED_LINK =
+  "https://docs.example.com/d/1BxiMVs0XRA5nFMdKvBdBZjgmUUqptlbs74OgvE2upmsQ7x/edit?code=4aB9xYz0AbCdEf12";
+const PHRASE = "legal winner thank year wave sausage worth useful legal winner thank yellow".split(" ");
 const addressHash = bytesToHex(shortAddressHash(address));
 
 let wallet: PageWallet;
@@ -62,6 +65,11 @@ test.each([
   ["a code next to a lowercase order number", `${code}, order ${"x7".repeat(30)}`],
   ["a code next to an uppercase order number", `${code}, order ${"X7".repeat(30)}`],
   ["a code next to a hash", `${code} ${"3f9a1c7E".repeat(8)}`],
+  ["a code before an unrelated link", `${code} ${UNRELATED_LINK}`],
+  ["a code after an unrelated link", `See ${UNRELATED_LINK} and pay ${code}`],
+  ["a code next to a link without a scheme", `${code}\n${UNRELATED_LINK.slice(8)}`],
+  ["a payment link next to an unrelated link", `[Invoice](${UNRELATED_LINK}), mob:///b58/${code}`],
+  ["a wrapped code in another site's link", wrap(`https://other.example/a/${code}`, 60, "\n")],
   ["a link surrounded by words", `Pay me: mob:///b58/${code} thanks`],
 ])("recognizes %s as a recipient", async (_, text) => {
   expect(await read(text)).toMatchObject({
@@ -158,9 +166,25 @@ test.each([
   ["otherCurrency", "BTC: 1A1zP1eP5QGefi2DMPTfTL5SLmv7DivfNa."],
   ["otherCurrency", "0x71C7656EC7ab88b098defB751B7401B5f6d8976F"],
   ["otherCurrency", "bc1qar0srrr7xfkvy5l643lydnw9re59gtzzwf5mdq"],
-  ["phrase", "legal winner thank year wave sausage worth useful legal winner thank yellow"],
+  ["several", `${code} https://other.example/address/${other}`],
+  ["several", `${code} https://w.example/#/pay?code=${other.slice(0, 60)}`],
+  ["several", `${code} ${UNRELATED_LINK} ${other}`],
+  ["phrase", PHRASE.join(" ")],
+  ["phrase", PHRASE.map((word, i) => `${i + 1}. ${word}`).join("\n")],
+  ["phrase", PHRASE.map((word, i) => `${i + 1}${word}`).join(" ")],
+  ["phrase", PHRASE.map((word) => word.slice(0, 4).toUpperCase()).join("-")],
+  ["phrase", `Here is my phrase, as you asked: “${PHRASE.join(", ")}”. Is it the right one?`],
+  ["phrase", PHRASE.with(2, "thnak").with(7, "usefull").join(" ")],
 ])("%s: %s", async (problem, text) => {
   expect(await read(text)).toEqual({ kind: "problem", problem });
+});
+
+test.each([
+  "Please send me the money for dinner last night when you can thanks",
+  "Bitte schick mir das Geld für das Essen von gestern Abend bald zurück",
+  UNRELATED_LINK,
+])("treats %j as neither a recovery phrase nor a code", async (text) => {
+  expect(await read(text)).toEqual({ kind: "people", people: [] });
 });
 
 test("finds contacts by name prefix, ignoring accents", async () => {

@@ -1,7 +1,7 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { PageWallet, ReadCode } from "@mobilecoin-ts/sdk/worker";
 import { BURN_ADDRESS_HASH, BURN_CODE } from "../codes/burn-address.ts";
-import { codesIn, hasOtherCode, keepLinkTerms, listCodeLike } from "../codes/codes-in.ts";
+import { codesIn, dropUnrelatedLinks, hasOtherCode, keepLinkTerms, listCodeLike } from "../codes/codes-in.ts";
 import { readOfferText } from "../codes/offer-text.ts";
 import { sanitizeText } from "../codes/untrusted-text.ts";
 import type { Contact } from "../vault/records/contact-records.ts";
@@ -78,6 +78,8 @@ const OTHER_CURRENCY = /^(?:0x[0-9a-f]{40}|(?:bc1|ltc1)[0-9a-z]{25,60}|[13][0-9a
 /** Matches an address as screens abbreviate it. */
 const SHORTENED = /\b[0-9a-z]{4,}\s?(?:…|\.{3})\s?[0-9a-z]{4}/i;
 
+const MIN_PHRASE_WORDS = 12;
+
 type CodeReader = Pick<PageWallet, "readCode" | "encodePrintable">;
 
 /** Interprets the text in the recipient field. @throws SdkError if the wallet's worker does not respond */
@@ -99,12 +101,19 @@ export async function understand(
   const bytes = await readOfferText(plain);
   if (bytes !== undefined) return { kind: "offer", bytes };
 
-  const pieces = listCodeLike(plain);
+  if (await containsPhrase(plain)) return problem("phrase");
+  const pieces = listCodeLike(dropUnrelatedLinks(plain));
   const parts = pieces.filter((piece) => NEAR_MISS.test(piece));
   if (parts.length === 1 && OTHER_CURRENCY.test(parts[0]!)) return problem("otherCurrency");
   if (parts.length > 0 || (pieces.length > 0 && SHORTENED.test(plain))) return problem("mistyped");
-  if (/^(?:\p{L}+[\s,]+){11,}\p{L}+$/u.test(plain)) return problem("phrase");
   return { kind: "people", people: contactsNamed(plain, people) };
+}
+
+/** Returns whether a text seems to contain a recovery phrase. Only a text with enough words loads the word list. */
+async function containsPhrase(text: string): Promise<boolean> {
+  if ((text.match(/\p{L}+/gu)?.length ?? 0) < MIN_PHRASE_WORDS) return false;
+  const { resemblesPhrase } = await import("@mobilecoin-ts/account/internal/phrase");
+  return resemblesPhrase(text);
 }
 
 function problem(reason: CodeProblem): Understood {

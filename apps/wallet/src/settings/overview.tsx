@@ -18,6 +18,7 @@ import { describeRates } from "./describe-rates.ts";
 import { messages as deviceMessages } from "./devices/messages.ts";
 import { installState } from "./install/install-state.ts";
 import { messages } from "./messages.ts";
+import { formatNetworkName } from "./network/network-name.ts";
 import { certificatesOf, verdictOf } from "./verification/certificates.ts";
 
 /** Lists all settings with their current status. */
@@ -63,7 +64,7 @@ export function Overview() {
               detail={messages.verification[verdict]}
               needsAttention={verdict === "rejected"}
             />
-            <Entry name="network" icon="network" detail={network.name} />
+            <Entry name="network" icon="network" detail={formatNetworkName(network)} />
             <Entry name="learned" icon="eye" detail={messages.privacyDetail} />
           </List>
         </Section>

@@ -51,6 +51,17 @@ export function readWords(text: string): readonly string[] {
   return findLikeliest(readingsOf(text.slice(0, MAX_PHRASE_LENGTH)).map(expanded));
 }
 
+/**
+ * Returns whether a text seems to contain a recovery phrase, in any format that `readPhrase` accepts. It tolerates
+ * surrounding text and two mistyped words in twelve. In ordinary sentences, far fewer words are in the list.
+ */
+export function resemblesPhrase(text: string): boolean {
+  const isNearPhrase = (words: readonly string[]) => words.length === 12 && countUnknown(words) <= 2;
+  return readingsOf(text.slice(0, MAX_PHRASE_LENGTH))
+    .map(expanded)
+    .some((words) => words.some((_, start) => isNearPhrase(words.slice(start, start + 12))));
+}
+
 /** Returns the reading with the fewest unknown words. The shorter one wins a tie, because "word" is in the list too. */
 function findLikeliest(readings: readonly (readonly string[])[]): readonly string[] {
   const [likeliest = []] = readings

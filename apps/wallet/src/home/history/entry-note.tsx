@@ -35,6 +35,7 @@ export function EntryNote({
         error={failed.value ? messages.saveFailed : undefined}
         onInput={(value) => {
           text.value = value;
+          failed.value = false;
         }}
       />
       {text.value.trim() !== note && <Button type="submit">{messages.save}</Button>}

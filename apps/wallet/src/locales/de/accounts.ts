@@ -15,7 +15,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
 
     backup: "Backup-Datei",
     backupText:
-      "Ein Backup enthält alle deine Konten und die Daten, die sich mit einer Wiederherstellungsphrase nicht zurückholen lassen: Kontakte, Notizen, von dir erstellte Geschenke und Einstellungen. Es wird mit deinem aktuellen Passwort verschlüsselt.",
+      "Ein Backup enthält alle deine Konten und die Daten, die sich mit einer Wiederherstellungsphrase nicht zurückholen lassen: Kontakte, Notizen, Erinnerungen an Geschenke und Einstellungen. Es wird mit deinem aktuellen Passwort verschlüsselt.",
 
     wallet: "Diese Wallet",
     changePassword: "Passwort ändern",

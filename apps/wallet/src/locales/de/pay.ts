@@ -637,7 +637,6 @@ export const pay: Pick<
     prepare: "Zahlung vorbereiten",
     recipient: "Empfängeradresse",
     invalidRecipient: "Gib eine gültige MobileCoin-Adresse ein.",
-    invalidAmount: "Gib einen Betrag ein, z. B. 12,5.",
     preparePayment: "Zahlung vorbereiten",
     prepareFailed: "Zahlung konnte nicht vorbereitet werden",
     errors: {

@@ -198,6 +198,7 @@ export const settings: Pick<
     mainDetail: "Die Coins haben echten Wert.",
     test: "Testnetzwerk",
     testDetail: "Zum Ausprobieren. Die Coins haben keinen Wert.",
+    local: "Lokales Netzwerk",
     served: (name) => `${name} (Standard dieser Website)`,
     servedDetail: "Verwendet die Netzwerkeinstellungen dieser Website.",
     custom: "Eigenes Netzwerk",

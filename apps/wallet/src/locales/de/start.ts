@@ -94,6 +94,7 @@ export const start: Pick<
 
     quizText:
       "Gib diese drei Wörter aus deiner Abschrift ein. So weißt du, dass du dein Konto wiederherstellen kannst.",
+    quizMissing: "Gib diesen Teil deiner Wiederherstellungsphrase ein.",
     quizWrong:
       "Die Wörter passen nicht zu deiner Wiederherstellungsphrase. Achte auf die Nummern und versuche es erneut.",
     verify: "Bestätigen",
@@ -223,8 +224,7 @@ export const start: Pick<
     send: "Senden",
     receive: "Empfangen",
     contacts: "Kontakte",
-    // "Einstellungen" is too wide for one of five tabs at 320 px.
-    settings: "Optionen",
+    settings: "Einstellungen",
     pending: "ausstehende Zahlungen",
     lock: "Sperren",
     notFound: "Seite nicht gefunden",

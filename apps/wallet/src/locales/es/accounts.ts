@@ -15,7 +15,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
 
     backup: "Copia de seguridad",
     backupText:
-      "La copia de seguridad contiene todas tus cuentas y los datos que una frase de recuperación no puede restaurar: contactos, notas, regalos que creaste y ajustes. Se cifra con tu contraseña actual.",
+      "La copia de seguridad contiene todas tus cuentas y los datos que una frase de recuperación no puede restaurar: contactos, notas, recordatorios de regalos y ajustes. Se cifra con tu contraseña actual.",
 
     wallet: "Esta billetera",
     changePassword: "Cambiar contraseña",

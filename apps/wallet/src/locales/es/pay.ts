@@ -621,9 +621,6 @@ export const pay: Pick<
     prepare: "Preparar un pago",
     recipient: "Dirección del destinatario",
     invalidRecipient: "Escribe una dirección de MobileCoin válida.",
-    get invalidAmount() {
-      return `Escribe un importe, como ${number(12.5)}.`;
-    },
     preparePayment: "Preparar pago",
     prepareFailed: "No se pudo preparar el pago",
     errors: {

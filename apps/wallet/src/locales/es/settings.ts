@@ -203,6 +203,7 @@ export const settings: Pick<
     mainDetail: "Las monedas tienen valor real.",
     test: "Red de prueba",
     testDetail: "Para hacer pruebas. Las monedas no tienen valor.",
+    local: "Red local",
     served: (name) => `${name} (predeterminada de este sitio)`,
     servedDetail: "Usa los ajustes de red que proporciona este sitio.",
     custom: "Personalizada",

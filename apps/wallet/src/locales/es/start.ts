@@ -95,6 +95,7 @@ export const start: Pick<
 
     quizText:
       "Escribe estas tres palabras de tu copia en papel para confirmar que puedes restaurar esta cuenta.",
+    quizMissing: "Escribe esta parte de tu frase de recuperación.",
     quizWrong:
       "Esas palabras no coinciden con tu frase de recuperación. Revisa el número de cada una e inténtalo de nuevo.",
     verify: "Verificar",

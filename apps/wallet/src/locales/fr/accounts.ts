@@ -15,7 +15,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
 
     backup: "Fichier de sauvegarde",
     backupText:
-      "Une sauvegarde contient tous vos comptes, ainsi que les données qu’une phrase de récupération ne permet pas de restaurer : contacts, notes, cadeaux créés et réglages. Elle est chiffrée avec votre mot de passe actuel.",
+      "Une sauvegarde contient tous vos comptes, ainsi que les données qu’une phrase de récupération ne permet pas de restaurer : contacts, notes, rappels de cadeaux et réglages. Elle est chiffrée avec votre mot de passe actuel.",
 
     wallet: "Ce portefeuille",
     changePassword: "Modifier le mot de passe",

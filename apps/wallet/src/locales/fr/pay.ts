@@ -636,7 +636,6 @@ export const pay: Pick<
     prepare: "Préparer un paiement",
     recipient: "Adresse du destinataire",
     invalidRecipient: "Saisissez une adresse MobileCoin valide.",
-    invalidAmount: "Saisissez un montant, par exemple 12,5.",
     preparePayment: "Préparer le paiement",
     prepareFailed: "Impossible de préparer le paiement",
     errors: {

@@ -207,6 +207,7 @@ export const settings: Pick<
     mainDetail: "Les fonds ont une valeur réelle.",
     test: "Réseau de test",
     testDetail: "Pour faire des essais. Les fonds n’ont aucune valeur.",
+    local: "Réseau local",
     served: (name) => `${name} (par défaut sur ce site)`,
     servedDetail: "Utilise les paramètres réseau fournis par ce site.",
     custom: "Personnalisé",

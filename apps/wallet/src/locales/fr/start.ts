@@ -93,6 +93,7 @@ export const start: Pick<
 
     quizText:
       "Saisissez ces trois mots à partir de votre copie papier pour confirmer que vous pouvez restaurer ce compte.",
+    quizMissing: "Saisissez cette partie de votre phrase de récupération.",
     quizWrong:
       "Ces mots ne correspondent pas à votre phrase de récupération. Vérifiez leurs numéros et réessayez.",
     verify: "Vérifier",

@@ -14,7 +14,7 @@ export const accounts: Pick<Catalog, "settings/accounts"> = {
     allAccounts: "Ver todas as contas",
     backup: "Arquivo de backup",
     backupText:
-      "O backup contém todas as suas contas e os dados que a frase de recuperação não restaura: contatos, anotações, presentes que você criou e ajustes. Ele é criptografado com a sua senha atual.",
+      "O backup contém todas as suas contas e os dados que a frase de recuperação não restaura: contatos, anotações, lembretes de presentes e ajustes. Ele é criptografado com a sua senha atual.",
     wallet: "Esta carteira",
     changePassword: "Alterar senha",
     changePasswordDetail: "Usada para desbloquear a carteira neste navegador",

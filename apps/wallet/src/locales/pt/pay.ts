@@ -599,7 +599,6 @@ export const pay: Pick<
     prepare: "Preparar pagamento",
     recipient: "Endereço do destinatário",
     invalidRecipient: "Informe um endereço MobileCoin válido.",
-    invalidAmount: "Digite um valor, como 12,5.",
     preparePayment: "Preparar pagamento",
     prepareFailed: "Não foi possível preparar o pagamento",
     errors: {

@@ -195,6 +195,7 @@ export const settings: Pick<
     mainDetail: "As moedas têm valor real.",
     test: "Rede de teste",
     testDetail: "Para experimentar. As moedas não têm valor.",
+    local: "Rede local",
     served: (name) => `${name} (padrão deste site)`,
     servedDetail: "Usa as configurações de rede fornecidas por este site.",
     custom: "Personalizada",

@@ -91,6 +91,7 @@ export const start: Pick<
     legacyPhrase: "Esta conta antiga usa 16 grupos de 4 caracteres em vez de palavras.",
     quizText:
       "Digite estas três palavras da frase que você anotou para confirmar que consegue restaurar a conta.",
+    quizMissing: "Digite esta parte da sua frase de recuperação.",
     quizWrong:
       "Essas palavras não correspondem à sua frase de recuperação. Confira o número de cada palavra e tente de novo.",
     verify: "Verificar",

@@ -1,5 +1,5 @@
 import type { Token } from "@mobilecoin-ts/sdk/worker";
-import { Button, language } from "@mobilecoin-ts/ui";
+import { Button, language, useSubmissions } from "@mobilecoin-ts/ui";
 import type { ComponentChildren } from "preact";
 import { useEffect, useId, useRef, useState } from "preact/hooks";
 import { describeProblem } from "./amount-entry.ts";
@@ -26,6 +26,8 @@ export interface AmountFieldProps {
   /** Whether this is the page's main field, which receives the initial focus. */
   readonly isFirst?: boolean | undefined;
   readonly isReadOnly?: boolean | undefined;
+  /** Whether the form can be submitted without an amount. */
+  readonly isOptional?: boolean | undefined;
 }
 
 /** Renders a large amount input with its token. Parse errors appear as the user types. */
@@ -49,10 +51,17 @@ export function AmountField(props: AmountFieldProps) {
     if (isFirst && !document.activeElement?.matches("input, textarea")) input.current?.focus();
   }, []);
   const read = readAmount(typed, token, language.value);
-  const [isFocused, setFocused] = useState(false);
+  const submissions = useSubmissions();
+  // The number of submissions at the last keystroke. The user is typing until they leave the field or submit its form.
+  const [typingAt, setTypingAt] = useState<number>();
+  const isTyping = typingAt === submissions;
   // Text such as "0." is the start of a valid amount, so it is not an error while the user is typing.
-  const isIncomplete = isFocused && /^0*[.,\u066b]?0*$/.test(toAsciiDigits(typed));
-  const error = (isIncomplete ? undefined : describeProblem(read, token)) ?? props.error;
+  const isIncomplete = isTyping && /^0*[.,\u066b]?0*$/.test(toAsciiDigits(typed));
+  const isMissing = submissions > 0 && !props.isOptional && "problem" in read && read.problem === "empty";
+  const error =
+    (isIncomplete ? undefined : describeProblem(read, token)) ??
+    props.error ??
+    (isMissing && !isTyping ? messages.problems.nothing : undefined);
   return (
     <div class="amount" data-wrong={error !== undefined || undefined}>
       <label class="field-label" for={id}>
@@ -72,9 +81,11 @@ export function AmountField(props: AmountFieldProps) {
           style={{ "--length": Math.max(1, typed.length) }}
           aria-invalid={error !== undefined || undefined}
           aria-describedby={`${id}-below`}
-          onFocus={() => setFocused(true)}
-          onBlur={() => setFocused(false)}
-          onInput={({ currentTarget }) => onInput(currentTarget.value)}
+          onBlur={() => setTypingAt(undefined)}
+          onInput={({ currentTarget }) => {
+            setTypingAt(submissions);
+            onInput(currentTarget.value);
+          }}
         />
         {tokens.length > 1 && !props.isReadOnly ? (
           <select

@@ -36,7 +36,7 @@ test.each([
   ["", "empty"],
   ["0", "nothing"],
   ["0.0", "nothing"],
-  ["twelve", "unit"],
+  ["twelve", "form"],
   ["1e3", "form"],
   ["0x10", "form"],
   ["-5", "form"],
@@ -90,4 +90,13 @@ test("accepts trailing zeros, but neither rounds nor reads superscripts", () => 
 test("a network cannot change the value of a typed amount of MOB", () => {
   const token = tokenOf({ ...testnet, tokens: [{ id: 0n, symbol: "MOB", decimals: 15 }] }, 0n);
   expect(readAmount("1", token, "en")).toEqual({ amount: 10n ** 12n });
+});
+
+test.each([
+  ["abc", "form"],
+  ["five MOB", "form"],
+  ["-5 eUSD", "form"],
+  ["5 eUSD", "unit"],
+])("blames the unit only if it follows a number: %s", (text, problem) => {
+  expect(readAmount(text, { symbol: "MOB", decimals: 12 }, "en")).toEqual({ problem });
 });

@@ -31,13 +31,13 @@ export function readAmount(
   if (plain === "") return { problem: "empty" };
   const [before = ""] = /^[^\p{L}]*/u.exec(plain) ?? [];
   const unit = plain.slice(before.length);
+  const readings = readingsOf(before.trimEnd());
+  const [first] = readings;
+  if (first === undefined) return { problem: "form" };
   if (unit !== "" && unit.toLowerCase() !== symbol.toLowerCase()) {
     // Report 1e3 and 0x10 as malformed numbers rather than wrong units.
     return { problem: /^\p{L}{2,}$/u.test(unit) ? "unit" : "form" };
   }
-  const readings = readingsOf(before.trimEnd());
-  const [first] = readings;
-  if (first === undefined) return { problem: "form" };
   const isLocal = ({ separator }: Reading) => separator === decimalSeparator(language);
   const reading = readings.length === 1 ? first : readings.find(isLocal);
   if (reading === undefined) {

@@ -1,5 +1,5 @@
 import { type Amount, createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
-import { Button, date, Field, go, Page } from "@mobilecoin-ts/ui";
+import { Button, date, Field, Form, go, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useAccount } from "../../session/index.ts";
 import { sendTracked } from "../../spend/journaled.ts";
@@ -43,10 +43,9 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
   if (mergePage) return mergePage;
   return (
     <Page title={messages.createGift} back="/gifts">
-      <form
+      <Form
         class="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           // Each review funds a different gift.
           if (isReady) review({ id: createIdempotencyKey(), value, tokenId: form.token.id });
         }}
@@ -71,10 +70,10 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
           error={dayProblem && messages.remindProblems[dayProblem]}
         />
         <p class="quiet small">{messages.supportedWallets}</p>
-        <Button type="submit" kind="main" full disabled={!isReady}>
+        <Button type="submit" kind="main" full disabled={form.error !== undefined}>
           {messages.review}
         </Button>
-      </form>
+      </Form>
       {order !== undefined && (
         <SpendSheet
           key={order.id}

@@ -2,6 +2,7 @@ import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import {
   amount as amountText,
   Button,
+  Form,
   go,
   language,
   Money,
@@ -71,10 +72,9 @@ export function NewOfferPage() {
   if (mergePage) return mergePage;
   return (
     <Page title={messages.newOffer} back="/pay/swap">
-      <form
+      <Form
         class="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
+        onSubmit={() => {
           if (isReady)
             review({ value: given, tokenId: giveToken.id, wanted: { value: wanted, tokenId: wantToken.id } });
         }}
@@ -119,10 +119,10 @@ export function NewOfferPage() {
             />
           </div>
         )}
-        <Button type="submit" kind="main" full disabled={!isReady}>
+        <Button type="submit" kind="main" full disabled={form.error !== undefined}>
           {messages.review}
         </Button>
-      </form>
+      </Form>
       {order !== undefined && (
         <SpendSheet
           key={order}

@@ -1,5 +1,5 @@
 import type { SwapStatus, SwapTerms } from "@mobilecoin-ts/sdk";
-import type { Amount } from "@mobilecoin-ts/sdk/worker";
+import type { Amount, Token } from "@mobilecoin-ts/sdk/worker";
 import {
   amount as amountText,
   Button,
@@ -156,7 +156,16 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
   const maxFill = findMaxFill(partial?.maxFill ?? 0n, fullTerms.wants.value, funds.limits.max);
   const { gives, wants } = priced.terms;
   const isWorthless = fullTerms.gives.value < limits.min;
-  const problem = isWorthless ? transferMessages.failures.nothingAfterFee : checkMaximum(wants.value, funds);
+  // The last terms belong to another amount while the entered one is invalid or has not been priced yet.
+  const isPriced = isInRange && fill === priced.fill;
+  const shortfall = isPriced ? checkMaximum(wants.value, funds) : undefined;
+  const problem = isWorthless ? transferMessages.failures.nothingAfterFee : shortfall;
+  const showTerm = (value: bigint, token: Token) =>
+    isPriced || isWorthless ? (
+      <Money value={value} token={token} size="large" />
+    ) : (
+      <span class="money money-large quiet">–</span>
+    );
   useEffect(() => {
     setPriceFailure(undefined);
     if (fill === undefined || !isInRange || fill === priced.fill) return;
@@ -196,8 +205,8 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
       )}
       <Facts
         facts={[
-          { name: messages.youGive, value: <Money value={wants.value} token={wantsToken} size="large" /> },
-          { name: messages.youReceive, value: <Money value={gives.value} token={givesToken} size="large" /> },
+          { name: messages.youGive, value: showTerm(wants.value, wantsToken) },
+          { name: messages.youReceive, value: showTerm(gives.value, givesToken) },
         ]}
       />
       {problem !== undefined && <Notice tone="failed" title={problem} />}
@@ -210,7 +219,7 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
         <Button
           kind="main"
           full
-          disabled={!isInRange || fill !== priced.fill || problem !== undefined}
+          disabled={!isPriced || problem !== undefined}
           onClick={() => review({ ...wants, ...priced })}
         >
           {messages.review}

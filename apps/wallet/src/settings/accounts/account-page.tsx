@@ -21,7 +21,7 @@ interface AccountProps {
 export function AccountPage({ account }: AccountProps) {
   const session = useSession();
   const [name, setName] = useState(account.name);
-  const { run, error } = useTask();
+  const { run, error, clearError } = useTask();
   const current = session.account.value;
   const isBuilding = useUnjournaled().some(({ isRunning }) => isRunning);
   // Only the current account's journal is open.
@@ -56,7 +56,10 @@ export function AccountPage({ account }: AccountProps) {
           value={name}
           maxLength={80}
           autocomplete="off"
-          onInput={setName}
+          onInput={(text) => {
+            setName(text);
+            clearError();
+          }}
           onBlur={() => void run(rename)}
         />
       </form>

@@ -14,7 +14,7 @@ export const messages = defineMessages("settings/accounts", {
 
   backup: "Backup file",
   backupText:
-    "A backup contains all your accounts, plus the data that a recovery phrase can’t restore: contacts, notes, gifts you created and settings. It’s encrypted with your current password.",
+    "A backup contains all your accounts, plus the data that a recovery phrase can’t restore: contacts, notes, gift reminders and settings. It’s encrypted with your current password.",
 
   wallet: "This wallet",
   changePassword: "Change password",

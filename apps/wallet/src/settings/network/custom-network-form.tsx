@@ -8,6 +8,7 @@ import { FileField } from "../file-field.tsx";
 import type { ImportedNetwork } from "./custom-network.ts";
 import { messages } from "./messages.ts";
 import { NetworkFacts } from "./network-facts.tsx";
+import { formatNetworkName } from "./network-name.ts";
 import { type ServerTexts, serverTextsOf } from "./server-texts.ts";
 
 export interface CustomNetworkProps {
@@ -103,7 +104,7 @@ function Servers({ onChoose }: CustomNetworkProps) {
           void use();
         }}
       >
-        <p class="quiet small">{messages.serversDetail(network.name)}</p>
+        <p class="quiet small">{messages.serversDetail(formatNetworkName(network))}</p>
         {field("consensus", messages.consensusHint)}
         {field("fogView", messages.fogViewHint)}
         {field("fogLedger", messages.fogLedgerHint)}

@@ -9,6 +9,7 @@ export const messages = defineMessages("settings/network", {
   mainDetail: "Coins have real value.",
   test: "Test network",
   testDetail: "For trying things out. Coins have no value.",
+  local: "Local network",
   served: (name: string) => `${name} (this site’s default)`,
   servedDetail: "Uses the network settings provided by this site.",
   custom: "Custom",

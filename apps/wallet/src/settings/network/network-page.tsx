@@ -12,6 +12,7 @@ import { RestartPrompt } from "../restart-prompt.tsx";
 import { CustomNetwork } from "./custom-network-form.tsx";
 import { messages } from "./messages.ts";
 import { NetworkFacts } from "./network-facts.tsx";
+import { formatNetworkName } from "./network-name.ts";
 
 export function NetworkPage() {
   const [served, setServed] = useState<Network | undefined>();
@@ -37,7 +38,7 @@ export function NetworkView({ served, choice }: NetworkViewProps) {
 
   const select = async (choice: Exclude<NetworkChoice, object> | Network, selected: Network) => {
     await chooseNetwork(choice);
-    setNext(isSameNetwork(selected, network) ? undefined : selected.name);
+    setNext(isSameNetwork(selected, network) ? undefined : formatNetworkName(selected));
   };
   const approval = useNetworkApproval((custom) => select(custom, custom));
   const choose = (kind: Kind) => {
@@ -49,7 +50,13 @@ export function NetworkView({ served, choice }: NetworkViewProps) {
   const options: readonly DescribedOption<Kind>[] = [
     ...(served === undefined
       ? []
-      : [{ value: "served", label: messages.served(served.name), detail: messages.servedDetail } as const]),
+      : [
+          {
+            value: "served",
+            label: messages.served(formatNetworkName(served)),
+            detail: messages.servedDetail,
+          } as const,
+        ]),
     { value: "mainnet", label: messages.main, detail: messages.mainDetail },
     { value: "testnet", label: messages.test, detail: messages.testDetail },
     { value: "custom", label: messages.custom, detail: messages.customDetail },
@@ -61,7 +68,7 @@ export function NetworkView({ served, choice }: NetworkViewProps) {
       {kind === "custom" && <CustomNetwork onChoose={approval.request} />}
       {approval.prompt}
       {next !== undefined && <RestartPrompt title={messages.next(next)}>{messages.nextDetail}</RestartPrompt>}
-      <Section title={messages.current(network.name)}>
+      <Section title={messages.current(formatNetworkName(network))}>
         <NetworkFacts network={network} />
         <Fold title={messages.connections}>
           <p class="quiet small">{messages.connectionsDetail}</p>

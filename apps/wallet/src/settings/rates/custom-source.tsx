@@ -1,4 +1,4 @@
-import { Button, Field, Notice } from "@mobilecoin-ts/ui";
+import { Button, Field, Form, Notice } from "@mobilecoin-ts/ui";
 import { useEffect, useState } from "preact/hooks";
 import { allowConnections, servicesOf } from "../../network/allow-connections.ts";
 import { fetchPrices, RateError } from "../../network/rates/rate-response.ts";
@@ -58,13 +58,7 @@ export function CustomSource({ source, load = fetchPrices, allow = allowConnecti
   const host = source && new URL(source.url).host;
   return (
     <div class="stack">
-      <form
-        class="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void submit();
-        }}
-      >
+      <Form class="stack" onSubmit={() => void submit()}>
         <Field
           type="url"
           inputMode="url"
@@ -84,7 +78,7 @@ export function CustomSource({ source, load = fetchPrices, allow = allowConnecti
             {messages.load}
           </Button>
         </div>
-      </form>
+      </Form>
       {shown?.state === "needsReload" && host !== undefined && (
         <RestartPrompt title={messages.reload(host)}>{messages.reloadAdvice}</RestartPrompt>
       )}

@@ -69,7 +69,6 @@ export const messages = defineMessages("settings/signing", {
   prepare: "Prepare a payment",
   recipient: "Recipient address",
   invalidRecipient: "Enter a valid MobileCoin address.",
-  invalidAmount: "Enter an amount, such as 12.5.",
   preparePayment: "Prepare payment",
   prepareFailed: "Couldn’t prepare the payment",
   errors: {

@@ -1,4 +1,4 @@
-import { Button, Field, Section } from "@mobilecoin-ts/ui";
+import { Button, Field, Form, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import type { AmountEntry } from "../../pay/amount/amount-entry.ts";
 import { SpendAmountField } from "../../pay/amount/spend-amount-field.tsx";
@@ -13,31 +13,31 @@ import { quoteFee } from "../../spend/spend-review.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
 import { messages } from "./messages.ts";
 
-type Problem = "invalidRecipient" | "invalidAmount";
-
 /** Renders the form that builds a payment for signing on another device. */
 export function PreparePayment() {
   const { wallet, refresh, code: ownCode } = useAccount();
   const [code, setCode] = useState("");
   const [entry, setEntry] = useState<AmountEntry>({ typed: "" });
-  const [problem, setProblem] = useState<Problem>();
-  const [codeProblem, setCodeProblem] = useState<CodeProblem>();
+  const [problem, setProblem] = useState<CodeProblem | "noAddress">();
   const [order, setOrder] = useState<{
     readonly payee: Payee;
     readonly value: bigint;
     readonly tokenId: bigint;
   }>();
+  // Each payment gets a new form, whose empty fields are not errors yet.
+  const [round, setRound] = useState(0);
   const form = useAmountForm("unsigned", entry, setEntry);
   const submit = async () => {
     setProblem(undefined);
     // The field reports text that cannot be read.
     const to = await understand(code, wallet, []).catch(() => undefined);
-    setCodeProblem(to?.kind === "problem" ? to.problem : undefined);
-    if (to?.kind !== "payee" || to.payee.asked !== undefined) return setProblem("invalidRecipient");
-    if (form.amount === undefined) return setProblem("invalidAmount");
-    if (form.error === undefined) setOrder({ payee: to.payee, value: form.amount, tokenId: form.token.id });
+    if (to?.kind === "problem") return setProblem(to.problem);
+    if (to?.kind !== "payee" || to.payee.asked !== undefined) return setProblem("noAddress");
+    if (form.amount !== undefined && form.error === undefined)
+      setOrder({ payee: to.payee, value: form.amount, tokenId: form.token.id });
   };
   const finish = () => {
+    setRound(round + 1);
     setOrder(undefined);
     setCode("");
     setEntry({ typed: "" });
@@ -46,38 +46,26 @@ export function PreparePayment() {
   };
   return (
     <Section title={messages.prepare}>
-      <form
-        class="stack"
-        onSubmit={(event) => {
-          event.preventDefault();
-          void submit();
-        }}
-      >
+      <Form key={round} class="stack" onSubmit={() => void submit()}>
         <Field
           label={messages.recipient}
           value={code}
           spellcheck={false}
           autocomplete="off"
+          ifEmpty={messages.invalidRecipient}
           error={
-            problem === "invalidRecipient" &&
-            (codeProblem ? payMessages.problems[codeProblem] : messages.invalidRecipient)
+            problem && (problem === "noAddress" ? messages.invalidRecipient : payMessages.problems[problem])
           }
           onInput={(text) => {
             setCode(text);
             setProblem(undefined);
           }}
         />
-        <SpendAmountField
-          form={form}
-          isFirst={false}
-          {...(problem === "invalidAmount" && form.amount === undefined
-            ? { error: messages.invalidAmount }
-            : {})}
-        />
+        <SpendAmountField form={form} isFirst={false} />
         <div>
           <Button type="submit">{payMessages.review}</Button>
         </div>
-      </form>
+      </Form>
       {order !== undefined && (
         <SpendSheet
           key={order}

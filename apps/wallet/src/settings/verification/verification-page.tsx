@@ -1,6 +1,7 @@
 import { Button, date, Facts, Icon, type IconName, Page, Section } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useAccount, useSession } from "../../session/index.ts";
+import { formatNetworkName } from "../network/network-name.ts";
 import { CertificateFold } from "./certificate.tsx";
 import { certificatesOf, type Verdict, verdictOf } from "./certificates.ts";
 import { messages } from "./messages.ts";
@@ -46,7 +47,7 @@ export function VerificationPage() {
             { name: messages.issuer, value: messages.issuedBy[root] },
             {
               name: messages.compared,
-              value: messages.comparedWith(network.name, date(new Date(network.asOf))),
+              value: messages.comparedWith(formatNetworkName(network), date(new Date(network.asOf))),
             },
             { name: messages.checked, value: messages.checkedBefore },
           ]}
