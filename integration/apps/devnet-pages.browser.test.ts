@@ -87,5 +87,13 @@ describe.skipIf(chromiumPath === undefined)("the pages that a devnet serves", ()
     await page.getByRole("navigation").getByRole("link", { name: "Einstellungen" }).click();
     await page.getByText("Lokales Netzwerk").waitFor();
     expect(await page.getByText("Local network").count()).toBe(0);
+
+    // German has the longest tab names. They must fit a narrow phone at the largest size that tabs use.
+    await page.setViewportSize({ width: 320, height: 640 });
+    const overhang = await page.locator(".nav-links").evaluate((tabs) => {
+      document.documentElement.style.fontSize = "200%";
+      return tabs.scrollWidth - tabs.clientWidth;
+    });
+    expect(overhang).toBe(0);
   });
 });
