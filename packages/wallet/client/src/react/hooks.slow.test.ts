@@ -609,6 +609,27 @@ test("reviews and actions report misplaced arguments, and start no payment", asy
   expect([(await reviewAgain(view)).id, ledger.proposed]).toEqual([review.id, []]);
 });
 
+test("every view of a confirmation names its recipient, even before the call is saved", async () => {
+  const wallet = await openSynced();
+  const first = await send(wallet);
+  await first.paying;
+  const refused = await send(wallet);
+  await poll(() => refused.view.now?.error).toBeDefined();
+  const views = [...first.view.renders, ...refused.view.renders].filter((view) => view?.amount !== undefined);
+  expect(new Set(views.map((view) => view?.recipients.join()))).toEqual(new Set([String(invoice.to)]));
+});
+
+test("a stopped payment that `pay` sent without a key needs no cancellation once it has expired", async () => {
+  const wallet = await openSynced();
+  ledger.fate = "forgotten";
+  const view = await mountView(wallet, (await wallet.pay(invoice)).id);
+  await wallet[INTERNALS].stop(view.now!.id);
+  for (let i = 0; i < 60; i++) ledger.fund(invoice.to, [1n]);
+  await wallet.sync();
+  await poll(() => view.now?.status).toBe("unpaid");
+  expect(readView(view)).toBe("unpaid");
+});
+
 test("a listener that throws does not fail the confirmation", async () => {
   const wallet = await openSynced();
   const review = await wallet.review(invoice);
