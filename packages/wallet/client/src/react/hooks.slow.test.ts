@@ -555,7 +555,7 @@ test("orders with different keys can be pending together, and each view shows it
   const wallet = await openSynced();
   ledger.fate = "forgotten";
   const first = await send(wallet, invoice, "order-1");
-  const second = await send(wallet, { ...invoice, amount: "2 MOB" }, "order-2");
+  const second = await send(wallet, invoice, "order-2");
   await poll(() => wallet.openPayments.filter(({ txHash }) => txHash !== undefined).length).toBe(2);
   await poll(() => ledger.proposed.length).toBeGreaterThan(1);
   ledger.fates.push("appended");
