@@ -1,5 +1,5 @@
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
-import { beforeEach, expect, test, vi } from "vitest";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type Device, DOMAIN, FEE, KINDS, Messenger, MOB, mob, poll } from "./messenger.ts";
 
 const ALICE = { domain: DOMAIN, user: "alice" };
@@ -369,3 +369,20 @@ test("an expired transaction is not rebuilt for a request that another device ha
   await confirmed.catch(() => {});
   expect(await readTotal(bob)).toBe(32n * MOB);
 });
+
+test.each(KINDS)(
+  "the wallet's list cannot retry a chat's payment without the chat's checks (%s)",
+  async (kind) => {
+    await failOffline({ amount: "2 MOB" });
+    await alice.close();
+    const { wallet } = await messenger.open("alice", { kind, store: alice.store });
+    const [id = ""] = (await wallet.history()).unfinished;
+    let shown: readonly string[] = [];
+    onTestFinished(
+      wallet.watchPayment(id, ({ status, actions }) => {
+        shown = [status, ...Object.keys(actions)];
+      }),
+    );
+    await poll(() => shown).toEqual(["unpaid", "cancel"]);
+  },
+);

@@ -115,3 +115,9 @@ export async function listDraftKeys(
   }
   return keys;
 }
+
+/** Returns whether any identity has a draft with an idempotency key. */
+export async function hasDraft(records: WalletRecords, key: string): Promise<boolean> {
+  for await (const bytes of records.each(DRAFT)) if (codec.decode(bytes).key === key) return true;
+  return false;
+}
