@@ -49,7 +49,16 @@ test("the warning adds up all accounts, and names the other ones that paid", () 
   const savings = { paid, otherAccount: "Savings" };
   expect(describe([{}, savings, { otherAccount: "Spare" }])).toMatch(/3 MOB in total.*accounts: Savings\. /);
   expect(describe([{ paid }, savings])).toMatch(/6 MOB in total/);
-  expect(describe([{ remaining: mob(3n) }, { ...savings, remaining: mob(0n) }], invoice)).toMatch(/in full/);
+  expect(describe([{ paid }, { hasUnknownShare: true }])).toMatch(/A payment to several/);
+  expect(
+    describe(
+      [
+        { paid, remaining: mob(3n) },
+        { ...savings, remaining: mob(0n) },
+      ],
+      invoice,
+    ),
+  ).toMatch(/in full/);
 });
 
 test("every payment to an invoice's address counts, but only a recent one to another request's", () => {
@@ -69,6 +78,7 @@ test("the warning names no amount while balances are hidden", () => {
 });
 
 test("the warning has a date if the last payment's block has a timestamp", () => {
+  expect(describe([{ byAddress: [{ ...mob(1n), time: NOW_S }] }])).toMatch(/ on .*2027\. /);
   expect(
     describe([
       { paid, lastPaidAt: NOW_S },

@@ -39,6 +39,8 @@ test("finds a payment in an account that is not selected, from its confirmation 
   );
   await started.promise;
   expect((await findPayer(session, "building"))?.id).toBe(savings.id);
+  expect(await findPayer(session, "unknown")).toBeUndefined();
+  expect((await findPayer(first, payment.id))?.id).toBe(savings.id);
   sent.resolve("building");
   await building;
 });
