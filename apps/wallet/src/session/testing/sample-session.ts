@@ -199,6 +199,14 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     },
     offers: { list: async () => [], listSynced: async () => [] },
   });
+  // The story's payments to a request belong to the selected account alone.
+  const otherWallet = only<PageWallet>("wallet", {
+    ...account.value.wallet,
+    [INTERNALS]: only<PageWallet[typeof INTERNALS]>("internals", {
+      ...options.internals,
+      readRequestTotal: async () => undefined,
+    }),
+  });
   const people = signal(options.people ?? sampleContacts);
   const notes = signal<ReadonlyMap<string, string>>(new Map());
   const settings = signal<SettingValues>({
@@ -229,7 +237,12 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
           listed.id,
           i === 0
             ? account.value
-            : { ...account.value, ...listed, view: signal({ ...sampleView, ...options.otherView }) },
+            : {
+                ...account.value,
+                ...listed,
+                wallet: otherWallet,
+                view: signal({ ...sampleView, ...options.otherView }),
+              },
         ]),
       ),
     ),
