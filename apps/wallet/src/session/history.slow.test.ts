@@ -217,8 +217,10 @@ test("the totals add up to the balances, and are the same after a restore", asyn
   };
   const described = describeHistory((await restored.history()).entries, labels);
   expect(totalsOf(described)).toEqual(totals);
+  const claim = { category: "giftReceived", change: 5n * MOB, fee: 400_000_000n, giftNote: "Claimed" };
+  expect([history[0], described[0]]).toMatchObject([claim, claim]);
   expect(described.flatMap(({ category, giftNote }) => (giftNote ? `${category} ${giftNote}` : []))).toEqual([
-    "giftClaimed Claimed",
+    "giftReceived Claimed",
     "giftCreated Claimed",
     "giftCanceled Canceled",
     "giftCreated Canceled",

@@ -16,7 +16,7 @@ import { type Explanation, type Flows, includesKey, locateEntry, subtractFlows }
 import type { HistoryEntry } from "./entry.ts";
 import { readMemoEntries } from "./memo-entries.ts";
 import { explainOffer } from "./offer-entries.ts";
-import { joinOwnClaims } from "./own-claim.ts";
+import { findOwnClaimedGift, joinOwnClaims } from "./own-claim.ts";
 import { joinOwnSwap } from "./own-swap.ts";
 import { explainPayment, listPayees } from "./payment-entries.ts";
 
@@ -114,7 +114,7 @@ async function joinBlock(
     entries.push(mayBeOffer && !offerLog.covers(block.blockIndex) ? { ...entry, origin: "unknown" } : entry);
   }
   for (const [i, entry] of entries.entries()) {
-    const gift = findGiftOutput(block, entry);
+    const gift = findGiftOutput(block, entry) ?? findOwnClaimedGift(context.account, block, entry);
     const giftNote = gift && (await findSyncedGift(context, gift.txOut.publicKey))?.note;
     if (giftNote) entries[i] = { ...entry, giftNote };
   }

@@ -18,7 +18,8 @@ export function joinOwnClaims(account: AccountKeys, block: Flows, entries: Histo
   for (const gift of block.spent.filter(isGift)) {
     const { id } = locateEntry(block, gift.txOut.publicKey);
     const claimed = joined.find((entry) => entry.kind === "giftClaimed" && entry.id === id);
-    const received = joined.find((entry) => receivesGift(entry, gift.amount));
+    // A joined entry is a copy, so it cannot match a second gift of the same amount.
+    const received = joined.find((entry) => entries.includes(entry) && receivesGift(entry, gift.amount));
     if (claimed === undefined || received === undefined || !hasClaimLock(account, block, gift)) continue;
 
     const changes = [...received.balanceChanges, ...claimed.balanceChanges].map((amount) => ({ amount }));
@@ -28,10 +29,21 @@ export function joinOwnClaims(account: AccountKeys, block: Flows, entries: Histo
   return joined;
 }
 
-/** Returns whether an entry is the claim of a gift with this amount, and has not been joined yet. */
-function receivesGift({ kind, amount, fee, balanceChanges }: HistoryEntry, gift: Amount): boolean {
-  if (kind !== "giftReceived" || balanceChanges[0]?.value !== amount.value) return false;
-  return amount.tokenId === gift.tokenId && amount.value + (fee?.value ?? 0n) === gift.value;
+/** Returns the account's own gift that a `giftReceived` entry claimed, if there is one. */
+export function findOwnClaimedGift(
+  account: AccountKeys,
+  block: Flows,
+  entry: HistoryEntry,
+): WalletTxOut | undefined {
+  return block.spent.find(
+    (gift) => isGift(gift) && receivesGift(entry, gift.amount) && hasClaimLock(account, block, gift),
+  );
+}
+
+/** Returns whether an entry is the claim of a gift with this amount. */
+function receivesGift({ kind, amount, fee }: HistoryEntry, gift: Amount): boolean {
+  if (kind !== "giftReceived" || amount.tokenId !== gift.tokenId) return false;
+  return amount.value + (fee?.value ?? 0n) === gift.value;
 }
 
 /** Returns whether a block has the lock of the account's claim of a gift. An equal amount could come from another gift. */
