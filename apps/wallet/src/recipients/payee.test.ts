@@ -169,6 +169,7 @@ test.each([
   ["several", `${code} https://other.example/address/${other}`],
   ["several", `${code} https://w.example/#/pay?code=${other.slice(0, 60)}`],
   ["several", `${code} ${UNRELATED_LINK} ${other}`],
+  ["several", `https://other.example/${code}/${other}`],
   ["phrase", PHRASE.join(" ")],
   ["phrase", PHRASE.map((word, i) => `${i + 1}. ${word}`).join("\n")],
   ["phrase", PHRASE.map((word, i) => `${i + 1}${word}`).join(" ")],
