@@ -37,6 +37,21 @@ const offerCodec = message<Offer>("SignedContingentInput", {
   txOutGlobalIndices: f.packedFixed64(6),
 });
 
+const signatureCodec = message<{ readonly keyImage: { readonly data: Uint8Array } }>("RingMLSAG", {
+  keyImage: f.message(3, message<{ readonly data: Uint8Array }>("KeyImage", { data: f.bytes(1) })),
+});
+
+/** Returns the key image of the output that an offer spends, or undefined if the offer is malformed. */
+export function readOfferKeyImage(bytes: Uint8Array): Uint8Array | undefined {
+  try {
+    const signature = offerCodec.decode(bytes).mlsag.at(-1);
+    return signature && signatureCodec.decode(signature).keyImage.data;
+  } catch (error) {
+    if (error instanceof WireError) return undefined;
+    throw error;
+  }
+}
+
 /** Returns an encoded offer without its membership proofs. Returns malformed bytes unchanged. */
 export function removeProofs(bytes: Uint8Array): Uint8Array {
   try {

@@ -4,7 +4,7 @@ import { removeProofs } from "../codes/offer-proofs.ts";
 import { accountRecordShape, NEW_ACCOUNT_RECORD } from "../vault/records/account-record.ts";
 import { VaultRecord } from "../vault/records/vault-record.ts";
 import { openTab } from "../vault/testing/open-tab.ts";
-import { OwnOffers } from "./own-offers.ts";
+import { isOwnOffer, OwnOffers } from "./own-offers.ts";
 import { MemoryWallet } from "./testing/memory-wallet.ts";
 
 const MOB = 10n ** 12n;
@@ -48,4 +48,16 @@ test("restores an offer and removes a closed one without the network", async () 
   expect([await offers.listSynced(), record.value.value.offers.length]).toEqual([[open], 1]);
   expect(await restored.swaps.list({ cached: true })).toEqual([open]);
   expect(requests).not.toHaveBeenCalled();
+});
+
+test("recognizes the account's offer by the output that it spends", async () => {
+  await using account = new MemoryWallet([3n * MOB]);
+  await using stranger = new MemoryWallet([3n * MOB]);
+  const wallet = await account.open();
+  const other = await stranger.open();
+  await other.sync();
+  const { bytes } = await wallet.swaps.offer(MOB, { value: 5n, tokenId: 1n });
+  expect(await isOwnOffer(wallet, removeProofs(bytes))).toBe(true);
+  expect(await isOwnOffer(other, bytes)).toBe(false);
+  expect(await isOwnOffer(wallet, bytes.slice(0, 100))).toBe(false);
 });

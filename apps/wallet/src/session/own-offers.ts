@@ -2,7 +2,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { SwapOffer } from "@mobilecoin-ts/sdk";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { PageWallet } from "@mobilecoin-ts/sdk/worker";
-import { removeProofs } from "../codes/offer-proofs.ts";
+import { readOfferKeyImage, removeProofs } from "../codes/offer-proofs.ts";
 import type { AccountRecord, OwnOffer } from "../vault/records/account-record.ts";
 import type { VaultRecord } from "../vault/records/vault-record.ts";
 
@@ -71,6 +71,17 @@ export class OwnOffers {
     }
     return open;
   }
+}
+
+/** Returns whether an offer spends one of the account's outputs, whichever device created it. It needs no network. */
+export async function isOwnOffer(
+  { snapshot }: Pick<PageWallet, "snapshot">,
+  bytes: Uint8Array,
+): Promise<boolean> {
+  const offered = readOfferKeyImage(bytes);
+  return (
+    offered !== undefined && (await snapshot.unspent).some(({ keyImage }) => equalBytes(keyImage, offered))
+  );
 }
 
 function isCopyOf(offer: OwnOffer, bytes: Uint8Array): boolean {

@@ -433,6 +433,9 @@ export const pay: Pick<
     askForFile:
       "Manche Chat-Apps schneiden lange Links ab. Bitte den Absender, das Angebot als Datei zu schicken.",
     otherOffer: "Anderes Angebot eingeben",
+    ownOffer: "Das ist dein eigenes Angebot",
+    ownOfferAdvice:
+      "Wenn du es annimmst, gehen beide Beträge wieder auf diesem Konto ein, und du zahlst die Netzwerkgebühr.",
     feeNote: "Die Netzwerkgebühr wird von dem Betrag abgezogen, den du erhältst.",
     fillAmount: "Gewünschter Betrag",
     fillRange: (minimum, maximum) => `Gib einen Betrag von ${minimum} bis ${maximum} ein`,

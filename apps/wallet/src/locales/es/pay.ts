@@ -427,6 +427,8 @@ export const pay: Pick<
     askForFile:
       "Algunas apps de chat cortan los enlaces largos. Pide al remitente que comparta la oferta como archivo.",
     otherOffer: "Abrir otra oferta",
+    ownOffer: "Esta es tu propia oferta",
+    ownOfferAdvice: "Si la aceptas, ambos importes volverán a esta cuenta y pagarás la comisión de red.",
     feeNote: "La comisión de red se descuenta del importe que recibes.",
     fillAmount: "Importe que recibirás",
     fillRange: (minimum, maximum) => `Escribe un importe entre ${minimum} y ${maximum}`,

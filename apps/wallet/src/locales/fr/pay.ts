@@ -434,6 +434,9 @@ export const pay: Pick<
     askForFile:
       "Certaines messageries tronquent les liens longs. Demandez à l’expéditeur de partager l’offre sous forme de fichier.",
     otherOffer: "Saisir une autre offre",
+    ownOffer: "Il s’agit de votre propre offre",
+    ownOfferAdvice:
+      "Si vous l’acceptez, les deux montants reviendront sur ce compte et vous paierez les frais de réseau.",
     feeNote: "Les frais de réseau sont déduits du montant que vous recevez.",
     fillAmount: "Montant à recevoir",
     fillRange: (minimum, maximum) => `Saisissez un montant compris entre ${minimum} et ${maximum}`,

@@ -407,6 +407,9 @@ export const pay: Pick<
     askForFile:
       "Alguns apps de mensagens cortam links longos. Peça ao remetente para compartilhar a oferta como arquivo.",
     otherOffer: "Informar outra oferta",
+    ownOffer: "Esta é a sua própria oferta",
+    ownOfferAdvice:
+      "Se você aceitar, os dois valores vão voltar para esta conta, e você vai pagar a taxa de rede.",
     feeNote: "A taxa de rede é descontada do valor que você recebe.",
     fillAmount: "Valor a receber",
     fillRange: (minimum, maximum) => `Digite um valor de ${minimum} a ${maximum}`,

@@ -62,6 +62,9 @@ export const messages = defineMessages("pay/swaps", {
   askForNew: "Ask the sender for a new offer.",
   askForFile: "Some chat apps cut off long links. Ask the sender to share the offer as a file.",
   otherOffer: "Enter another offer",
+  ownOffer: "This is your own offer",
+  ownOfferAdvice:
+    "If you accept it, both amounts will come back to this account, and you’ll pay the network fee.",
   feeNote: "The network fee is deducted from the amount you receive.",
   fillAmount: "Amount to receive",
   fillRange: (minimum: string, maximum: string) => `Enter an amount from ${minimum} to ${maximum}`,

@@ -30,6 +30,7 @@ import { useFunds } from "../amount/use-amount-form.ts";
 import { useOrder } from "../merge-for.tsx";
 import { messages as payMessages } from "../messages.ts";
 import { messages } from "./messages.ts";
+import { OwnOfferNotice } from "./own-offer-notice.tsx";
 
 /** The progress or result of looking up an offer. */
 export type OfferLookup =
@@ -187,6 +188,7 @@ function OpenOffer({ bytes, fullTerms }: { readonly bytes: Uint8Array; readonly 
   if (mergePage) return mergePage;
   return (
     <Page title={messages.offer} back="/pay/swap">
+      <OwnOfferNotice bytes={bytes} />
       {partial !== undefined && !isWorthless && (
         <AmountField
           label={messages.fillAmount}
