@@ -6,6 +6,7 @@ import { findChromium } from "../../scripts/find-program.ts";
 import { RunningApps } from "../../testkit/apps/running-apps.ts";
 import { WalletPage } from "../../testkit/apps/wallet-page.ts";
 import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import { typeInto } from "../../testkit/browser/typing.ts";
 
 const chromiumPath = findChromium();
 const MOB = 10n ** 12n;
@@ -49,7 +50,7 @@ describe.skipIf(chromiumPath === undefined)("several accounts and tabs in the we
     await using visitor = await apps.newVisitor({ serviceWorkers: "block" });
     const { firstPage, first, secondPage, second } = await openTabs(visitor);
     await second.go("/settings/accounts/add");
-    await secondPage.getByRole("textbox").fill("my account");
+    await typeInto(secondPage.getByRole("textbox"), "my account");
     await secondPage.getByRole("textbox").press("Enter");
     await expectText(secondPage, /Another account already has this name/);
     await second.go("/");

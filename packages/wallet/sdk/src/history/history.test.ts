@@ -54,6 +54,7 @@ test("a page spans several reads, and continues past blocks that have no entry",
   expect(await wallet.history({ after: second?.id, limit: 1 })).toEqual({
     entries: [newest],
     cursor: undefined,
+    unfinished: [],
   });
 });
 
