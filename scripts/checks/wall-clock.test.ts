@@ -47,6 +47,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/client/src/chat/device-rules.ts": 1,
   "packages/wallet/client/src/chat/message-clock.ts": 2,
   "packages/wallet/client/src/chat/review.ts": 1,
+  "packages/wallet/sdk/src/flow/review.ts": 1,
   "packages/wallet/sdk/src/history/read-possible-repeats.ts": 2,
   "packages/wallet/service/src/engine/deposits/deposit-times.ts": 1,
   "packages/wallet/service/src/engine/deposits/polled-heights.ts": 1,

@@ -3,6 +3,7 @@ import { SdkError } from "../error.ts";
 import { INTERNALS } from "../internals-key.ts";
 import { isBlockedByAttestation } from "../network/untrusted-enclave.ts";
 import type { Payee, PayOptions } from "../payments/payee.ts";
+import { findAttempt, listRunningAttempts } from "./attempts.ts";
 import { watchChanges } from "./change-feed.ts";
 import { toError } from "./external-store.ts";
 import type { FlowWallet } from "./flow-wallet.ts";
@@ -42,9 +43,8 @@ export async function quoteAfterChange(
 
 /** Returns the largest amount that merges allow, once the payments that are now pending have returned their change. */
 export async function readMaxAfterChange(wallet: FlowWallet, tokenId: bigint, signal?: AbortSignal) {
-  let holders = listPending(wallet)
-    .filter((payment) => payment.tokenId === tokenId)
-    .map(({ id }) => id);
+  const sent = listPending(wallet).filter((payment) => payment.tokenId === tokenId);
+  let holders = [...sent.map(({ id }) => id), ...listRunningAttempts(wallet, tokenId)];
   while ((await mayReturnChange(wallet, holders)) && (await waitForChange(wallet, holders, signal)))
     holders = holders.filter((id) => isPending(wallet, id));
   return (await wallet.maxSpendable(tokenId)).afterMerging;
@@ -55,7 +55,7 @@ function listPending(wallet: FlowWallet) {
 }
 
 function isPending(wallet: FlowWallet, id: string): boolean {
-  return listPending(wallet).some((payment) => payment.id === id);
+  return findAttempt(wallet, id)?.isRunning || listPending(wallet).some((payment) => payment.id === id);
 }
 
 async function mayReturnChange(wallet: FlowWallet, ids: readonly string[]): Promise<boolean> {

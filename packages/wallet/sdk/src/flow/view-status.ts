@@ -16,7 +16,7 @@ export interface StatusFacts {
   readonly mayBeRunning?: boolean;
   readonly isKeyless?: boolean;
   /** The state of this wallet object's latest confirmation, if it has one. */
-  readonly attempt?: "running" | "ended" | undefined;
+  readonly attempt?: "running" | "ended" | "paid" | undefined;
   /** Whether that confirmation has failed with an unknown outcome, for which the journal has no record. */
   readonly wasReportedUnknown?: boolean;
   readonly isStopped?: boolean;
@@ -55,7 +55,7 @@ function decideStatus(facts: StatusFacts): Status {
     mayBeUnrecorded: evidence !== "open",
     wasReportedUnknown: facts.wasReportedUnknown === true,
   });
-  if (outcome === "paid") return "paid";
+  if (outcome === "paid" || attempt === "paid") return "paid";
   if (reason === "cancelled") return "cancelled";
   // A transaction that lacks the key's lock can land after a cancellation.
   if (evidence === "cancelled" && payment?.outcome !== "unknown") return "cancelled";

@@ -21,6 +21,8 @@ import {
 export interface RepeatQuery extends Amount {
   readonly to: PublicAddress | string;
   readonly idempotencyKey?: string | undefined;
+  /** When the review was created, in Unix milliseconds. Every later payment counts as recent, however long the review is open. */
+  readonly reviewedAt?: number | undefined;
 }
 
 export interface PossibleRepeats {
@@ -49,7 +51,7 @@ const PAGE_SIZE = 64;
 /** Implements `WalletInternals.findPossibleRepeats`. Throws the store's errors, or the signal's abort reason. */
 export async function readPossibleRepeats(
   sources: RepeatSources,
-  { to: recipient, value, tokenId, idempotencyKey: id }: RepeatQuery,
+  { to: recipient, value, tokenId, idempotencyKey: id, reviewedAt = Infinity }: RepeatQuery,
   signal: AbortSignal | undefined,
 ): Promise<PossibleRepeats> {
   const { journal, syncedBlock } = sources;
@@ -63,7 +65,7 @@ export async function readPossibleRepeats(
     cancels === undefined &&
     terms.recipients.some(({ spendPublicKey }) => equalBytes(spendPublicKey, to.spendPublicKey));
 
-  const now = Math.floor(wallClock.now());
+  const now = Math.floor(Math.min(wallClock.now(), reviewedAt));
   let historyFailure: string | undefined;
   const history = await readRecentHistory(sources, now, signal).catch(async (error: unknown) => {
     signal?.throwIfAborted();
