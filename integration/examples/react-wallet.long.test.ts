@@ -195,6 +195,10 @@ describe.skipIf(chromiumPath === undefined)("the React wallet", { timeout: 900_0
     await guide.getByRole("alert").getByText("Another payment to this recipient").waitFor();
     await guideButton("Send anyway").waitFor();
     await guideButton("Not now").click();
+    await typeInto(guide.getByLabel("Amount in MOB"), "max");
+    await guideButton("Review").click();
+    await guide.getByText("total 89.9996 MOB").waitFor();
+    await guideButton("Not now").click();
     await guideButton("Pay").click();
     await guideButton("Confirm").click();
     await guide.getByText("Status: paid").waitFor();
