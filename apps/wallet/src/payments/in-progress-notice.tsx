@@ -1,5 +1,6 @@
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { LinkButton, Notice } from "@mobilecoin-ts/ui";
+import { useState } from "preact/hooks";
 import { useMaskableAmount } from "../masking/hidden-amounts.ts";
 import { type PagePayment, tokenOf, useOpenAccounts, useSession } from "../session/index.ts";
 import { isDismissible } from "../session/payment-journal.ts";
@@ -36,19 +37,21 @@ function AccountPayments({
 }: InProgressNoticeProps & { readonly account: OpenAccount }) {
   const { network, account: current } = useSession();
   const amount = useMaskableAmount();
+  // A warning stays for as long as its page is open, because the user may return to that tab much later.
+  const [openedAt] = useState(Date.now);
   const view = account.view.value;
   const source = account.id === current.value.id ? "" : ` ${messages.fromAccount(account.name)}`;
   const earlier = new Set([
     ...useUnjournaled(account).filter(({ id, isRunning }) => isRunning && id !== order?.id),
     ...view.outbox.filter((payment) => !isDismissible(payment)),
-    ...listRepeated(view, order, Date.now()),
+    ...listRepeated(view, order, openedAt),
   ]);
   return (
     <>
       {[...earlier].map((payment) => (
         <EarlierPayment key={payment.id} payment={payment} addressHash={addressHash} source={source} />
       ))}
-      {order !== undefined && isRepeatedInHistory(view, addressHash, order, Date.now()) && (
+      {order !== undefined && isRepeatedInHistory(view, addressHash, order, openedAt) && (
         <Notice tone="lagging" title={messages.justPaid}>
           {messages.justPaidText(amount(order.value, tokenOf(network, order.tokenId)))}
           {source}
