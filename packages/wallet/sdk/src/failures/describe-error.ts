@@ -254,6 +254,8 @@ function describeReplacement({ data }: SdkError): string | undefined {
     return "A later payment has the same recipient and amount. Send this one only if you want to pay both.";
   if (data.advice === "otherWallet")
     return "Another of your wallets may have paid this request, or it may have been replaced. Ask the requester before you confirm.";
+  if (data.advice === "requestPaid")
+    return "You have already sent a payment for this request. Check your history before you confirm this one.";
   if (data.advice === "mayRepeat")
     return "Another payment to this recipient is recent or unfinished. Check your history before you confirm this one.";
   return data.advice === "checkHistory"

@@ -20,8 +20,8 @@ export interface Attempt {
   readonly amount: Amount;
   /** Whether the call is still building or submitting the payment. */
   readonly isRunning: boolean;
-  /** Whether the payment is in the ledger. */
-  readonly isPaid?: boolean;
+  /** Set once the payment is in the ledger. */
+  readonly paid?: { readonly receipt: string | undefined };
   readonly error?: ReturnType<typeof toError>;
   /** The stored outcome that `error` explains. */
   readonly outcome?: PaymentOutcome | undefined;
