@@ -1,7 +1,14 @@
 /** The deliberate breaks since the previous release. Each value is the anchor of its step in docs/upgrading.md. */
 
 /** The programs that no longer work, by the path of their page or example file. */
-export const EXCUSED_PROGRAMS: Readonly<Record<string, string>> = {};
+export const EXCUSED_PROGRAMS: Readonly<Record<string, string>> = {
+  // These programs send payments with `usePayment`.
+  "docs/sdk/api/tasks/react.md/block-4.tsx": "cancellations-and-retries",
+  "docs/sdk/react.md/block-1.tsx": "cancellations-and-retries",
+  "examples/expo-wallet/src/wallet/payment-views.tsx": "cancellations-and-retries",
+  "examples/expo-wallet/src/wallet/send-to-address.tsx": "cancellations-and-retries",
+  "examples/react-wallet/src/send.tsx": "cancellations-and-retries",
+};
 
 /** The incompatible changes to the wallet service's routes, as `findOpenApiBreaks` reports them. */
 export const EXCUSED_ROUTES: Readonly<Record<string, string>> = {};

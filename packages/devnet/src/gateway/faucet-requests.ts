@@ -23,7 +23,7 @@ const REQUEST = z.object({
 });
 
 /** A rejection in the words of the faucet's forms. The JSON body's `error` has the details for programs. */
-export interface FormProblem {
+interface FormProblem {
   /** The field to correct, if the input is at fault. */
   readonly field?: "address" | "amount";
   readonly text: string;

@@ -119,7 +119,7 @@ describe("the service describes itself", () => {
     const help = await (await fetch(url)).text();
     expect(help).toMatch(/^build_transaction account_id \[input_txo_ids\]/m);
     const description = JSON.parse(await (await fetch(`${url}/openrpc.json`)).text());
-    expect(description.methods).toHaveLength(59);
+    expect(description.methods).toHaveLength(60);
     const references = JSON.stringify(description).matchAll(/"#\/components\/schemas\/(\w+)"/g);
     for (const [, title] of references) expect(description.components.schemas).toHaveProperty(title!);
     expect((await fetch(new URL("/health", url))).status).toBe(200);
