@@ -20,6 +20,9 @@ async function setUp(archiveCount = 1) {
   // A scan otherwise yields to a real timer, during which the virtual clock would advance.
   const realTime = vi.spyOn(performance, "now").mockReturnValue(0);
   onTestFinished(() => realTime.mockRestore());
+  // It would also advance while Web Crypto's threads read a record, so the store uses the cipher that phones use.
+  vi.stubGlobal("crypto", { getRandomValues: crypto.getRandomValues.bind(crypto) });
+  onTestFinished(() => void vi.unstubAllGlobals());
   const clock = VirtualClock.automatic();
   const network = await MemoryFogNetwork.create();
   const stranger = AccountKey.random().defaultSubaddress;

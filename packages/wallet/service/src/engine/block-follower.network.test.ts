@@ -91,8 +91,9 @@ test("an idle account saves its state rarely, and a crash costs a bounded rescan
     await settle();
   }
   expect(writes.mock.calls.length).toBeLessThan(5);
-  const saved = await readSavedBlockCount(database, engine.accounts[0]!.secrets().accountKey!, network);
-  expect(saved).toBeGreaterThanOrEqual(261n - 128n);
+  // The save runs in the background, and the blocks above can pass before it ends.
+  const readSaved = () => readSavedBlockCount(database, engine.accounts[0]!.secrets().accountKey!, network);
+  await expect.poll(readSaved, { timeout: 30_000 }).toBeGreaterThanOrEqual(261n - 128n);
 });
 
 test.each([
