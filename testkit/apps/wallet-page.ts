@@ -117,7 +117,11 @@ export class WalletPage {
 
   /** Waits for the wallet to start, and returns whether it asks for the password. */
   async isLocked(): Promise<boolean> {
-    return (await this.screen.first({ LOCKED, UNLOCKED })) === "LOCKED";
+    // A locked tab that has a gift's link shows the gift before it asks for the password.
+    const GIFT = button(gifts.unlockWallet);
+    const shown = await this.screen.first({ LOCKED, UNLOCKED, GIFT });
+    if (shown === "GIFT") await this.screen.click(GIFT);
+    return shown !== "UNLOCKED";
   }
 
   /** Types the password without submitting it. */
