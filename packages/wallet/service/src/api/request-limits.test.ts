@@ -15,7 +15,7 @@ import { GRPC_CALLS } from "./mobilecoind/calls/all-calls.ts";
 import { GATEWAY_ROUTES } from "./mobilecoind/json/gateway.ts";
 import { Mobilecoind } from "./mobilecoind/mobilecoind.ts";
 import { ROUTES } from "./rest/routes.ts";
-import { findOversizedList, limitSize, MAX_CANDIDATE_INPUTS } from "./shared/request-limits.ts";
+import { findOversizedList, limitSize, MAX_BLOCKS } from "./shared/request-limits.ts";
 
 /** Returns whether each collection in a schema has a limit, by its path. */
 function listCollections(node: unknown, path: string): [path: string, isLimited: boolean][] {
@@ -80,7 +80,7 @@ test("every list in a gRPC request has a limit, which admits a valid transaction
   expect(paths.length).toBeGreaterThan(40);
   for (const path of paths) {
     const check = (count: number) => findOversizedList(create(path[0]!.parent, fillMessage(path, count)));
-    expect(check(MAX_CANDIDATE_INPUTS + 1), path.join()).toContain(`${path.at(-1)!.name} must have at most`);
+    expect(check(MAX_BLOCKS + 1), path.join()).toContain(`${path.at(-1)!.name} must have at most`);
     expect(check(32), path.join()).toBeUndefined();
   }
   expect(GRPC_CALLS.filter(({ method }) => method.methodKind !== "unary")).toEqual([]);

@@ -11,8 +11,10 @@ import { documentedAs } from "./values/json-schema.ts";
  * membership proof, which has one for each level of the ledger's Merkle tree.
  */
 export const MAX_TX_ITEMS = 32;
-/** The limit of the blocks, outputs or proofs in a query of mobilecoind's API. Fog ledger sends up to this many. */
+/** The limit of the outputs or proofs in a query of mobilecoind's API. Fog ledger sends up to this many. */
 export const MAX_LEDGER_ITEMS = 2_000;
+/** The limit of the blocks in a query. The reference's Fog ledger requests all of a phone's missed blocks together. */
+export const MAX_BLOCKS = 100_000;
 /** The limit of the outputs from which a transaction selects its inputs. Clients send all of their unspent outputs. */
 export const MAX_CANDIDATE_INPUTS = 20_000;
 /** The limit of the ring members in one sample. A transaction needs at most 160. */
@@ -20,7 +22,7 @@ export const MAX_MIXINS = 1_000;
 
 /** The limits of the protobuf fields that may exceed `MAX_TX_ITEMS`. */
 const FIELD_LIMITS: ReadonlyMap<string, number> = new Map([
-  ["mobilecoind_api.GetBlocksDataRequest.blocks", MAX_LEDGER_ITEMS],
+  ["mobilecoind_api.GetBlocksDataRequest.blocks", MAX_BLOCKS],
   ["mobilecoind_api.GetTxOutResultsByPubKeyRequest.txOutPublicKeys", MAX_LEDGER_ITEMS],
   ["mobilecoind_api.GetMixinsRequest.excluded", MAX_LEDGER_ITEMS],
   ["mobilecoind_api.GetMembershipProofsRequest.outputs", MAX_LEDGER_ITEMS],

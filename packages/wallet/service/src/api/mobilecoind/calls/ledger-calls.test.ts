@@ -15,9 +15,9 @@ import type { NetworkState, ProposeOutcome } from "@mobilecoin-ts/sdk";
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { openEngineOn } from "../../../engine/open-engine.ts";
-import type { SignatureSource } from "../../../model/ledger-reads.ts";
+import type { LedgerReads, SignatureSource } from "../../../model/ledger-reads.ts";
 import { eventually } from "../../../testing/eventually.ts";
 import { memoryDatabase } from "../../../testing/test-database.ts";
 import type { MobilecoindClient } from "../json/route.ts";
@@ -59,6 +59,7 @@ const watcher: SignatureSource = {
 };
 const closing = new AsyncDisposableStack();
 let client: MobilecoindClient;
+let ledger: LedgerReads;
 
 beforeAll(async () => {
   const directory = mkdtempSync(join(tmpdir(), "mobilecoind-ledger-"));
@@ -70,6 +71,7 @@ beforeAll(async () => {
   const engine = closing.use(
     await openEngineOn(memoryDatabase(), { ...options, watcher, network: new OwnLedger(store) }),
   );
+  ({ ledger } = engine);
   ({ client } = new Mobilecoind({ engine, chainId: "local" }));
   await eventually(async () => expect((await client.getLedgerInfo({})).blockCount).toBe(3n));
 });
@@ -100,6 +102,22 @@ test("lets other calls run during a long query, and limits repeated blocks", asy
   await expect(query(1_252)).rejects.toThrow("repeats more than 10000 outputs; list each block once");
   expect(hasTurned).toBe(true);
   expect((await query(2)).results).toHaveLength(2);
+});
+
+test("serves more than 2,000 blocks, unless they exceed 64 MiB", async () => {
+  const query = (count: number) =>
+    client.getBlocksData({ blocks: Array.from({ length: count }, (_, i) => BigInt(i)) });
+  expect((await query(2_500)).results).toHaveLength(2_500);
+  await expect(query(100_001)).rejects.toThrow("at most 100000 items");
+
+  const block = await ledger.block(1n);
+  const { contents } = blocks[1]!;
+  const outputs = contents.outputs.map((txOut) => ({ ...txOut, eFogHint: new Uint8Array(3 << 20) }));
+  const large = { ...block, index: 2n, data: { ...blocks[1]!, contents: { ...contents, outputs } } };
+  const read = vi.spyOn(ledger, "block").mockResolvedValue(large);
+  onTestFinished(() => read.mockRestore());
+  expect((await query(2_000)).results).toHaveLength(2_000);
+  await expect(query(2_001)).rejects.toThrow("exceed 64 MiB; request at most 2000 at a time");
 });
 
 test("finds outputs by public key, and returns their membership proofs", async () => {

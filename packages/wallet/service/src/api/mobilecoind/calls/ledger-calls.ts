@@ -12,7 +12,7 @@ import type { BlockOutputs, LedgerBlock, LedgerReads } from "../../../model/ledg
 import { failed, invalidArgument, notFound } from "../../shared/grpc-errors.ts";
 import { paced } from "../../shared/pacer.ts";
 import { blockToApi, provenTxOutToApi, txOutToApi } from "../../shared/proposals/api-messages.ts";
-import { MAX_MIXINS } from "../../shared/request-limits.ts";
+import { MAX_LEDGER_ITEMS, MAX_MIXINS } from "../../shared/request-limits.ts";
 import { call, rpc } from "./calls.ts";
 
 /** The value that represents an unknown timestamp. */
@@ -20,6 +20,9 @@ const NO_TIMESTAMP = (1n << 64n) - 1n;
 
 /** Fog ledger repeats blocks if a client's ranges overlap. Without a limit, one large block could fill the memory. */
 const MAX_REPEATED_OUTPUTS = 10_000;
+
+/** The limit of the size of the blocks in a response, unless the request has at most `MAX_LEDGER_ITEMS` of them. */
+const MAX_BLOCKS_MIB = 64;
 
 /** The methods that query any block or output in the ledger. */
 export const ledgerCalls = [
@@ -42,20 +45,36 @@ export const ledgerCalls = [
     const from = daemon.requireEngine();
     const latest = await from.ledger.block(findLatestIndex(from));
     const results = [];
+    const seen = new Set<bigint>();
     let repeatedOutputs = 0;
-    for await (const [i, blockIndex] of paced(blocks.entries())) {
+    let size = 0;
+    for await (const blockIndex of paced(blocks)) {
       if (blockIndex > latest.index) {
         results.push({ blockIndex, found: false });
         continue;
       }
       const block = await from.ledger.block(blockIndex);
-      if (blocks.indexOf(blockIndex) < i) repeatedOutputs += block.outputs.length;
+      if (seen.has(blockIndex)) repeatedOutputs += block.outputs.length;
+      seen.add(blockIndex);
       if (repeatedOutputs > MAX_REPEATED_OUTPUTS)
         throw invalidArgument(
           "blocks",
           `repeats more than ${MAX_REPEATED_OUTPUTS} outputs; list each block once`,
         );
-      results.push({ blockIndex, found: true, ...archived(block) });
+      if (block.data === undefined) throw blocksUnavailable();
+      const bytes = encodeArchiveBlock(block.data);
+      size += bytes.length;
+      if (blocks.length > MAX_LEDGER_ITEMS && size > MAX_BLOCKS_MIB * 2 ** 20)
+        throw invalidArgument(
+          "blocks",
+          `exceed ${MAX_BLOCKS_MIB} MiB; request at most ${MAX_LEDGER_ITEMS} at a time`,
+        );
+      results.push({
+        blockIndex,
+        found: true,
+        blockData: fromBinary(ArchiveBlockSchema, bytes),
+        ...timestampOf(block),
+      });
     }
     return { results, latestBlock: blockToApi(headerOf(latest)) };
   }),
@@ -153,11 +172,6 @@ function blockResponse(block: LedgerBlock) {
     txos: block.outputs.map(txOutToApi),
     ...timestampOf(block),
   };
-}
-
-function archived(block: LedgerBlock) {
-  if (block.data === undefined) throw blocksUnavailable();
-  return { blockData: fromBinary(ArchiveBlockSchema, encodeArchiveBlock(block.data)), ...timestampOf(block) };
 }
 
 /** Returns a block's timestamp. Fog depends on the watcher's result code to tell a delay from a failure. */
