@@ -1,5 +1,6 @@
 export type { ExternalSubaddresses } from "./account/subaddresses/external-subaddresses.ts";
 export { isInvoiceIndex } from "./account/subaddresses/invoice-index.ts";
+export { openGiftCode } from "./gifts/gift-output.ts";
 export { isCancellationEntry } from "./history/entry.ts";
 export type { RequestTotal } from "./history/request-total.ts";
 export { openStatement, type Statement } from "./history/statement.ts";

@@ -7,6 +7,7 @@ import {
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";
 import {
+  type BlockCount,
   keyImageOf,
   RING_SIZE,
   recoverAmount,
@@ -16,9 +17,11 @@ import {
   type TxOutGiftCode,
 } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../error.ts";
+import type { PaymentAccess } from "../network/ledger-access.ts";
 import type { PaymentContext } from "../payments/context.ts";
 import type { GiftOutput } from "../payments/plan/inputs.ts";
 import { fetchRings } from "../payments/plan/rings.ts";
+import type { AccountKeys } from "../signing/account-keys.ts";
 
 /**
  * Returns the output that a gift code refers to, or undefined if it is not in the ledger yet. Errors never include the
@@ -28,13 +31,17 @@ import { fetchRings } from "../payments/plan/rings.ts";
  */
 export async function findGift(core: PaymentContext, text: string): Promise<GiftOutput | undefined> {
   const giftCode = await readGiftCode(core, text);
-  if (giftCode === undefined) return undefined;
+  return giftCode && openGiftCode(core, giftCode, core.source.outputs.blockCount);
+}
+
+/** Works like `findGift` for a decoded code, in a ledger that has at least `minBlockCount` blocks. */
+export async function openGiftCode(
+  { account, network }: { readonly account: AccountKeys; readonly network: PaymentAccess },
+  giftCode: TxOutGiftCode,
+  minBlockCount: BlockCount,
+): Promise<GiftOutput | undefined> {
   const { globalIndex, onetimePrivateKey, sharedSecret } = giftCode;
-  const { account, network, source } = core;
-  const state = await network.networkState({
-    minTxOutCount: globalIndex + 1n,
-    minBlockCount: source.outputs.blockCount,
-  });
+  const state = await network.networkState({ minTxOutCount: globalIndex + 1n, minBlockCount });
   if (globalIndex >= state.txOutCount) return undefined;
   // Requesting the gift without its ring would reveal the real input of the claim that follows.
   const [found] =

@@ -1,9 +1,10 @@
 import { AccountKey, burnAddress, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
-import { SdkError } from "@mobilecoin-ts/sdk";
+import { openWallet, SdkError } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
+import { claimGift } from "../api/json-rpc/v1/claim-gift.ts";
 import { LedgerLookups } from "../engine/ledger/ledger-lookups.ts";
 import { submitTransaction } from "../engine/payments/submit-transaction.ts";
 import { sumValues } from "../model/amounts.ts";
@@ -362,6 +363,22 @@ describe("a payment", () => {
     expect(log).toMatchObject({ comment: "cold", submittedBlockIndex: 2n, outputs: [{ amount: mob(MOB) }] });
     await service.paid(log!.id);
     expect(await submitTransaction(service.engine, { tx: tx!, payees })).toMatchObject({ id: log!.id });
+  });
+
+  test("that claims a gift for an outside address needs an unrestricted key", async () => {
+    const account = AccountKey.random();
+    network.fund(account.defaultSubaddress, [5n * MOB]);
+    await using giver = await openWallet({ account, network });
+    const { code } = await giver.gifts.create(MOB);
+    const service = await openService();
+    const claim = async (apiKey: string) =>
+      claimGift(await service.engineOf(apiKey), await service.accountOf(apiKey), code, customer);
+    const proposals = network.proposed.length;
+    const limited = await service.newKey({ dailyLimits: limit(9n * MOB) });
+    await expect(claim(limited)).rejects.toMatchObject({ code: "Forbidden" });
+    expect(network.proposed).toHaveLength(proposals);
+    await claim("operator");
+    expect(network.proposed).toHaveLength(proposals + 1);
   });
 
   test("cannot name inputs of another subaddress than spend_subaddress", async () => {

@@ -92,7 +92,12 @@ function isBehind(engine: WalletEngine, accountId: string): boolean {
   return engine.account(accountId).nextBlockIndex < engine.heights.network;
 }
 
-async function relay({ network }: WalletEngine, tx: Tx, signal: AbortSignal | undefined): Promise<undefined> {
+/** Proposes a transaction without tracking it. @throws SdkError `OutcomeUnknown` if a node may have received it. */
+export async function relay(
+  { network }: WalletEngine,
+  tx: Tx,
+  signal: AbortSignal | undefined,
+): Promise<undefined> {
   let mayHaveLanded = false;
   const outcome = await retry(
     (attempt) =>

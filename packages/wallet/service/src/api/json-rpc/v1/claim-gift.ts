@@ -7,8 +7,6 @@ import {
   DEFAULT_SUBADDRESS,
   type PublicAddress,
   readPrintable,
-  type TransferPayload,
-  transferPayloadAccountKey,
 } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { CodedError, pause, systemClock } from "@mobilecoin-ts/runtime";
@@ -17,17 +15,13 @@ import { isInvoiceIndex, NO_BLOCKS } from "@mobilecoin-ts/sdk/internal";
 import type { TxOut } from "@mobilecoin-ts/transaction";
 import { keyImageOfGift, keyOfClaim } from "../../../engine/indexing/payment-ids.ts";
 import { toUnknownOutcome } from "../../../engine/payments/error-outcome.ts";
-import { submitTransaction } from "../../../engine/payments/submit-transaction.ts";
+import { relay } from "../../../engine/payments/submit-transaction.ts";
 import type { ServiceAccount, Txo, WalletEngine } from "../../../model/engine.ts";
 import { WalletServiceError } from "../../../model/error.ts";
 import { txoIdOf } from "../../../model/txo-id.ts";
-import { buildProposal } from "../../shared/proposals/build-proposal.ts";
-import { memoBuilderOf } from "../../shared/proposals/memo.ts";
-import { networkTerms } from "../../shared/proposals/network-terms.ts";
-import { paymentOf } from "../../shared/proposals/tx-proposal.ts";
-import type { UnspentTxOut } from "../../shared/proposals/unspent-tx-out.ts";
-import { findAssigned } from "../methods/find-assigned.ts";
-import { giftLabel, statusOfGift } from "./gift-status.ts";
+import { hasSameKeys } from "../methods/find-assigned.ts";
+import { giftLabel, readTransferCode, statusOfGift } from "./gift-status.ts";
+import { buildGiftCodeClaim, buildTransferClaim, type OutsideClaim } from "./outside-claim.ts";
 import { recoverClaim } from "./recover-claim.ts";
 
 /** How long a call waits for the ledger. It is below the 30 seconds after which many HTTP clients give up. */
@@ -50,8 +44,8 @@ interface Claim {
 
 /**
  * Pays a gift's value, minus the fee, to `address` and returns the id of the output in the ledger. If `address` is
- * undefined, a new address is assigned in `account`. As in full-service, the call fails if a transfer code was already
- * claimed.
+ * undefined, a transfer code pays a newly assigned address of `account`, and the SDK's code pays its main address. As in
+ * full-service, the call fails if a transfer code was already claimed.
  *
  * @throws SdkError `GiftUnavailable`, `InsufficientFunds`, `OutcomeUnknown`; WalletServiceError `TransactionFailed`; any
  * error from `ServiceAccount.claimGift`
@@ -74,13 +68,15 @@ export async function claimGift(
 async function payClaim(claim: Claim, account: ServiceAccount, address?: PublicAddress): Promise<string> {
   const { engine, code, key } = claim;
   const content = readPrintable(code);
-  if (content.kind !== "transferPayload") {
-    // This is a gift code in the SDK's own format, which full-service cannot read. Only an account with a spend key can
-    // claim it.
-    const assigned = address && (await findAssigned(engine, address));
-    return claimInto(claim, engine.account(assigned?.accountId ?? account.id), assigned?.subaddressIndex);
+  if (content.kind === "txOutGiftCode") {
+    const recipient = address ?? account.mainAddress;
+    return payTo(claim, recipient, async () => {
+      const outside = await buildGiftCodeClaim(engine, content.giftCode, recipient);
+      if (typeof outside === "string") throw unavailable(outside);
+      return outside;
+    });
   }
-  const { payload } = content;
+  const payload = readTransferCode(code);
   const { state, output } = await statusOfGift(engine.ledger, payload);
   if (output === undefined) throw unavailable("pending");
   const ownerId = (address && (await engine.reads.findAddress(address)))?.accountId ?? account.id;
@@ -107,13 +103,21 @@ async function payClaim(claim: Claim, account: ServiceAccount, address?: PublicA
 
   // A retry must not assign a second address.
   const recipient = address ?? earlier ?? (await account.assignAddress(giftLabel(payload))).address;
+  return payTo(claim, recipient, () => buildTransferClaim(engine, payload, output, recipient));
+}
+
+/** Claims a gift through the account that can spend from `recipient`, or else with the transaction that `build` returns. */
+async function payTo(
+  claim: Claim,
+  recipient: PublicAddress,
+  build: () => Promise<OutsideClaim>,
+): Promise<string> {
+  const { engine } = claim;
   const assigned = await engine.reads.findAddress(recipient);
-  const owner = assigned && engine.account(assigned.accountId);
+  const owner =
+    assigned && hasSameKeys(assigned.address, recipient) ? engine.account(assigned.accountId) : undefined;
   if (owner?.kind === "full") return claimInto(claim, owner, assigned?.subaddressIndex);
-  const txOut = await sweep(claim, payload, output, recipient);
-  // The claim is paid, so it must succeed even if a view-only owner does not scan the output in time.
-  const received = owner && (await waitFor(claim, () => findReceived(engine, txOut)).catch(() => undefined));
-  return received?.id ?? txoIdOf(txOut);
+  return sendOutside(claim, await build(), owner);
 }
 
 /** Repeats an earlier claim's assignment, which the store may lack. Returns false if lower addresses must come first. */
@@ -188,44 +192,25 @@ async function waitFor<T>({ engine, key, deadline }: Claim, find: () => Promise<
 }
 
 /**
- * Uses a gift's own keys to send its funds to an address that no account in this service can spend from, and returns the
- * output once it is in the ledger. The claim is not stored.
+ * Sends a claim to an address that no account in this service can spend from, and returns its output's id once it is in the
+ * ledger. The claim is not stored.
  */
-async function sweep(
+async function sendOutside(
   claim: Claim,
-  payload: TransferPayload,
-  input: UnspentTxOut,
-  receiver: PublicAddress,
-): Promise<TxOut> {
-  const { engine } = claim;
-  const account = transferPayloadAccountKey(payload);
-  const { tokenId, value } = input.amount;
-  const terms = await networkTerms(engine, tokenId, 0n);
-  if (value <= terms.fee) {
-    throw new SdkError(
-      "InsufficientFunds",
-      `the gift's value of ${value} does not exceed the fee of ${terms.fee}`,
-    );
-  }
-  const order = {
-    account,
-    terms,
-    feeTokenId: tokenId,
-    outlays: [{ amount: { value: value - terms.fee, tokenId }, receiver, txPrivateKey: undefined }],
-    changeSubaddress: DEFAULT_SUBADDRESS,
-    memoBuilder: memoBuilderOf({ kind: "history" }, account),
-  };
-  const payment = paymentOf(await buildProposal(engine, order, [input]));
+  { tx, txOut }: OutsideClaim,
+  owner: ServiceAccount | undefined,
+): Promise<string> {
+  const { engine, code } = claim;
   const sinceSubmission = { from: engine.heights.local };
-  await submitTransaction(engine, payment);
+  await relay(engine, tx, undefined);
   const { outputs } = await waitFor(claim, async () => {
-    const spentIn = await engine.ledger.spentIn(input.keyImage, undefined, sinceSubmission);
+    const spentIn = await engine.ledger.spentIn(keyImageOfGift(code), undefined, sinceSubmission);
     return spentIn === undefined ? undefined : engine.ledger.blockOutputs(spentIn);
   });
-  // The order has exactly one outlay.
-  const { txOut } = payment.payees[0]!;
-  if (outputs.map(txoIdOf).includes(txoIdOf(txOut))) return txOut;
-  throw unavailable("claimed");
+  if (!outputs.map(txoIdOf).includes(txoIdOf(txOut))) throw unavailable("claimed");
+  // The claim is paid, so it must succeed even if a view-only owner does not scan the output in time.
+  const received = owner && (await waitFor(claim, () => findReceived(engine, txOut)).catch(() => undefined));
+  return received?.id ?? txoIdOf(txOut);
 }
 
 function unavailable(reason: "pending" | "contested" | "claimed"): SdkError {

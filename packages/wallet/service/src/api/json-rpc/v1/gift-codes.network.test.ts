@@ -1,6 +1,8 @@
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test, vi } from "vitest";
+import { printableAddress } from "../../../model/shapes.ts";
 import { ApiClient } from "../../../testing/api-client.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../../testing/test-engine.ts";
 import { openV1Wallet } from "../../../testing/v1-wallet.ts";
@@ -104,25 +106,75 @@ test("a claim assigns one labelled address, appears only as received, and cannot
   expect((await client.call("get_account", { account_id })).account.next_subaddress_index).toBe("3");
 });
 
-test("a claim pays the given address, even in another account or wallet", async () => {
+/** Returns the code of a gift of 2 MOB from the SDK. */
+async function fundedSdkGift({ ledger, synced }: V1Wallet, account = AccountKey.random()): Promise<string> {
+  ledger.fund(account.defaultSubaddress, [5n * MOB]);
+  await using giver = await openWallet({ account, network: ledger });
+  const { code } = await giver.gifts.create(2n * MOB);
+  await synced();
+  return code;
+}
+
+const KINDS = [
+  ["a transfer code", fundedGift],
+  ["the SDK's code", fundedSdkGift],
+] as const;
+
+test.for(KINDS)(
+  "the claim of %s pays the given address, even in another account or wallet",
+  async ([, fund]) => {
+    await using wallet = await openV1Wallet();
+    await using elsewhere = await openV1Wallet(wallet.ledger);
+    wallet.ledger.validates = true;
+    const claimant = await wallet.account();
+    const { account_id } = claimant;
+    const customer = (await wallet.client.call("assign_address_for_account", { account_id })).address
+      .public_address;
+    const recipients = [
+      [wallet, customer],
+      [wallet, (await wallet.account()).address],
+      [elsewhere, (await elsewhere.account()).address],
+    ] as const;
+    for (const [owner, address] of recipients) {
+      const gift_code_b58 = await fund(wallet);
+      const proposals = wallet.ledger.proposed.length;
+      const { txo_id } = await wallet.client.call("claim_gift_code", { account_id, gift_code_b58, address });
+      expect(wallet.ledger.proposed).toHaveLength(proposals + 1);
+      expect(await owner.unspent(address)).toBe(2n * MOB - FEE);
+      expect((await owner.client.call("get_all_txos_for_address", { address })).txo_ids).toEqual([txo_id]);
+    }
+  },
+);
+
+test.for(KINDS)(
+  "%s pays an outside address once, even one that has an assigned spend key",
+  async ([, fund]) => {
+    await using wallet = await openV1Wallet();
+    const { id: account_id, mainAddress } = await wallet.engine.createAccount();
+    const { viewPublicKey } = AccountKey.random().defaultSubaddress;
+    const address = printableAddress({ ...mainAddress, viewPublicKey });
+    const claim = { account_id, gift_code_b58: await fund(wallet), address };
+    await wallet.client.call("claim_gift_code", claim);
+    expect(await wallet.unspent({ account_id })).toBe(0n);
+    const proposals = wallet.ledger.proposed.length;
+    expect((await wallet.client.refusal("claim_gift_code", claim)).data.server_error).toBe("GiftCodeClaimed");
+    expect(wallet.ledger.proposed).toHaveLength(proposals);
+  },
+);
+
+test("a view-only account claims the SDK's code, even one that another account of the service has funded", async () => {
   await using wallet = await openV1Wallet();
-  await using elsewhere = await openV1Wallet(wallet.ledger);
-  wallet.ledger.validates = true;
-  const claimant = await wallet.account();
-  const { account_id } = claimant;
-  const customer = (await wallet.client.call("assign_address_for_account", { account_id })).address
-    .public_address;
-  const recipients = [
-    [wallet, customer],
-    [wallet, (await wallet.account()).address],
-    [elsewhere, (await elsewhere.account()).address],
-  ] as const;
-  for (const [owner, address] of recipients) {
-    const gift_code_b58 = await fundedGift(wallet);
-    const { txo_id } = await wallet.client.call("claim_gift_code", { account_id, gift_code_b58, address });
-    expect(await owner.unspent(address)).toBe(2n * MOB - FEE);
-    expect((await owner.client.call("get_all_txos_for_address", { address })).txo_ids).toEqual([txo_id]);
-  }
+  const accountKey = AccountKey.random();
+  const giver = await wallet.engine.importAccount({ accountKey });
+  const { id: account_id } = await wallet.engine.importAccount({
+    viewAccountKey: AccountKey.random().viewAccountKey(),
+  });
+  await wallet.client.call("claim_gift_code", {
+    account_id,
+    gift_code_b58: await fundedSdkGift(wallet, accountKey),
+  });
+  expect(await wallet.unspent({ account_id })).toBe(2n * MOB - FEE);
+  expect(await wallet.unspent({ account_id: giver.id })).toBe(3n * MOB - FEE);
 });
 
 test("a view-only account claims a gift, even one with a long memo", async () => {

@@ -181,7 +181,9 @@ export const giftCodeMethods = [
       accountId: take.code.describe("The `id` of the account that claims the gift."),
       address: take
         .optional(take.address)
-        .describe("The Base58 address to pay. Default: a newly assigned address of the account."),
+        .describe(
+          "The Base58 address to pay. An address whose spend key the service lacks needs an unrestricted API key. Default: a newly assigned address of the account, or its main address for a code from `gifts.create`.",
+        ),
     },
     result: { txoId: described(text, "The id of the output that the claim creates.") },
     run: async ({ engine }, { giftCodeB58, accountId, address }) => ({
