@@ -1,6 +1,13 @@
 import type { PublicAddress } from "@mobilecoin-ts/account";
-import { createIdempotencyKey, memoryStore, type OpenWallet, openWallet, SdkError } from "@mobilecoin-ts/sdk";
-import type { NetworkAccess } from "../client/network-access.ts";
+import { retry } from "@mobilecoin-ts/runtime";
+import {
+  createIdempotencyKey,
+  type LedgerAccess,
+  memoryStore,
+  type OpenWallet,
+  openWallet,
+  SdkError,
+} from "@mobilecoin-ts/sdk";
 import type { SeenBlocks } from "../fog/seen-blocks.ts";
 import { DEVNET_ACCOUNT_COUNT, devnetAccount } from "../ledger/devnet-accounts.ts";
 import type { NetworkPlan } from "../plan/plan-types.ts";
@@ -8,6 +15,11 @@ import { mintTokens } from "./mint-tokens.ts";
 
 /** The ledger polling interval, in milliseconds. It is short because a local network produces blocks immediately. */
 const POLL_INTERVAL_MS = 20;
+
+/** The delays before a payment is repeated because the faucet's ledger lacks a block, in milliseconds. */
+const LAG_DELAYS_MS = [50, 200, 500, 1000, 2000, 4000];
+
+type FaucetPlan = Pick<NetworkPlan, "dataDir" | "nodes">;
 
 export interface FaucetPayment {
   readonly to: PublicAddress;
@@ -21,13 +33,13 @@ export interface FaucetPayment {
  * demand.
  */
 export class Faucet implements AsyncDisposable {
-  readonly #plan: NetworkPlan;
+  readonly #plan: FaucetPlan;
   readonly #seen: Pick<SeenBlocks, "until">;
   readonly #wallet: OpenWallet;
   /** The pending mint operations, by token. */
   readonly #mints = new Map<bigint, Promise<void>>();
 
-  private constructor(plan: NetworkPlan, wallet: OpenWallet, seen: Pick<SeenBlocks, "until">) {
+  private constructor(plan: FaucetPlan, wallet: OpenWallet, seen: Pick<SeenBlocks, "until">) {
     this.#plan = plan;
     this.#seen = seen;
     this.#wallet = wallet;
@@ -35,8 +47,8 @@ export class Faucet implements AsyncDisposable {
 
   /** Opens the faucet's wallet, and returns a faucet that the caller must dispose of. */
   static async open(
-    plan: NetworkPlan,
-    ledger: NetworkAccess,
+    plan: FaucetPlan,
+    ledger: LedgerAccess,
     seen: Pick<SeenBlocks, "until">,
   ): Promise<Faucet> {
     const account = devnetAccount(DEVNET_ACCOUNT_COUNT - 1);
@@ -51,7 +63,12 @@ export class Faucet implements AsyncDisposable {
   async pay({ to, amount, tokenId }: FaucetPayment): Promise<bigint> {
     const options = { idempotencyKey: createIdempotencyKey(), pollInterval: POLL_INTERVAL_MS };
     const pay = async (): Promise<bigint> => {
-      const payment = await this.#wallet.pay({ to, amount, tokenId }, options);
+      // While another payment's block is arriving, the wallet cannot determine that it lacks a token.
+      const payment = await retry(
+        () => this.#wallet.pay({ to, amount, tokenId }, options),
+        { delays: () => LAG_DELAYS_MS, maxAttempts: LAG_DELAYS_MS.length + 1 },
+        { isRetryable: (error) => error instanceof SdkError && error.data.blocksBehind !== undefined },
+      );
       const blockIndex = await payment.confirmed({ pollInterval: POLL_INTERVAL_MS });
       await this.#seen.until(blockIndex);
       return blockIndex;
