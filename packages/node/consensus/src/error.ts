@@ -32,6 +32,7 @@ type MessageErrorCode =
 type ConfigErrorCode =
   /** The network file's extension is neither .toml nor .json. */
   | "UnknownFileExtension"
+  | "UnsupportedNetworkConfigVersion"
   | "InvalidUri"
   | "KnownPeersContainsSelf"
   | "DuplicateResponderId"
@@ -48,7 +49,7 @@ type ConfigErrorCode =
   | "UnknownSignerIdentity"
   | "NestingTooDeep"
   | "SignerSetValidationFailed"
-  /** A token's governors are not a valid signer set. */
+  /** A token's governors are not a valid signer set, or a mint configuration lists an entry twice. */
   | "InvalidSignerSet"
   /** Token 0 has governors. */
   | "MobTokenNotAllowed"

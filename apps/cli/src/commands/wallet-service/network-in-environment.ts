@@ -1,4 +1,4 @@
-import { networkFileFormat, parseNetworkConfig } from "@mobilecoin-ts/consensus";
+import { ConsensusError, networkFileFormat, parseNetworkConfig } from "@mobilecoin-ts/consensus";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { userPath } from "../../core/user-path.ts";
 
@@ -16,7 +16,7 @@ function isPeerFile(path: string): boolean {
   try {
     parseNetworkConfig(readTextFile(path), networkFileFormat(path));
     return true;
-  } catch {
-    return false;
+  } catch (error) {
+    return error instanceof ConsensusError && error.code === "UnsupportedNetworkConfigVersion";
   }
 }

@@ -191,3 +191,26 @@ describe("resolveNetworkConfig", () => {
     );
   });
 });
+
+describe("a later format", () => {
+  const fields = { broadcast_peers: [], tx_source_urls: [], quorum_set: { threshold: 0, members: [] } };
+
+  it.for([
+    ["json", JSON.stringify({ ...fields, version: 2, tx_source_urls: { "b:1": "https://b.example/" } }), 2],
+    ["json", JSON.stringify({ version: 3 }), 3],
+    ["toml", `version = 2\n${NETWORK}`, 2],
+  ] as const)("is rejected by its version, whatever else the %s file contains", ([format, text, version]) => {
+    expect(() => parseNetworkConfig(text, format, { name: "peers" })).toThrow(
+      expect.objectContaining({
+        code: "UnsupportedNetworkConfigVersion",
+        message: expect.stringMatching(`^peers: network file version ${version} .* remove version`),
+      }),
+    );
+  });
+
+  it("is not assumed for version 1", () => {
+    expect(parseNetworkConfig(`version = 1\n${NETWORK}`, "toml")).toEqual(
+      parseNetworkConfig(NETWORK, "toml"),
+    );
+  });
+});

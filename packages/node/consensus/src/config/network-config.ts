@@ -130,12 +130,18 @@ const networkConfigShape: Shape<NetworkConfig> = struct<NetworkConfig>({
   quorumSet: ["quorum_set", quorumSetShape],
 });
 
+/** Reads only a file's version. The files of the reference's releases up to 8.0 have none, and their readers ignore it. */
+const versionShape: Shape<Document | undefined> = {
+  read: (value) => mapOf(value).get("version"),
+  write: () => new Map(),
+};
+
 /**
  * Parses a network file. `resolveNetworkConfig` performs the checks that need the node's own responder id or its peers'
  * keys.
  *
  * @throws ConsensusError `Malformed`, `LimitExceeded`, `InvalidField`, `InvalidUri` (no responder id),
- * `DuplicateResponderId`, `MissingTxSourceUrls`
+ * `DuplicateResponderId`, `MissingTxSourceUrls`, `UnsupportedNetworkConfigVersion`
  */
 export function parseNetworkConfig(
   content: string,
@@ -143,9 +149,21 @@ export function parseNetworkConfig(
   options: ParseOptions = {},
 ): NetworkConfig {
   const read = format === "toml" ? readToml : readJson;
+  const version = withConsensusErrors(() => read(content, versionShape, { ...options, onWarning: () => {} }));
+  withFileName(options.name, () => requireSupportedVersion(version));
   const config = withConsensusErrors(() => read(content, networkConfigShape, options));
   withFileName(options.name, () => requireUsable(config));
   return config;
+}
+
+/** Rejects later formats. Version 2 counts the node's own vote in its thresholds, so it cannot be read as the first. */
+function requireSupportedVersion(version: Document | undefined): void {
+  if ((typeof version !== "number" && typeof version !== "bigint") || version < 2) return;
+  throw new ConsensusError(
+    "UnsupportedNetworkConfigVersion",
+    `network file version ${version} is not supported; use the format of the reference's 8.0: remove version, write tx_source_urls as a list of URLs, ` +
+      "remove this node's own entries, and lower the threshold of each quorum set that listed it by 1",
+  );
 }
 
 function requireUsable(config: NetworkConfig): void {
