@@ -12,6 +12,7 @@ import {
   withGovernorsSignature,
   withSignatures,
 } from "@mobilecoin-ts/consensus";
+import { requireDistinctConfigs } from "@mobilecoin-ts/consensus/internal";
 import { bytesToHex, ed25519VerifyStrict, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import type { CommandContext } from "../../context/command-context.ts";
@@ -163,6 +164,7 @@ export class MintTool {
         advice: "use submit-mint-tx for mint transactions and submit-mint-config-tx for mint configurations",
       });
     }
+    requireNoRepeat(first);
     await using connection = this.#open(options.node, options.chainId);
     const resume = { advice: "repeat it with the same --tx-file, whose nonce the network accepts only once" };
     await interruptible(MAYBE_ACCEPTED, (signal) =>
@@ -204,6 +206,7 @@ export class MintTool {
   async sign(options: SignOptions): Promise<void> {
     const { txFile, out = txFile, overwrite } = options;
     const reviewed = readMintTransaction(txFile);
+    requireNoRepeat(reviewed);
     // Adding signatures that already exist needs no approval.
     const isApproved = options.yes === true || options.signingKey.length === 0;
     await confirmSigning(this.#context, review(reviewed, options.recipient).summary, isApproved);
@@ -309,6 +312,11 @@ export class MintTool {
 
 function review(transaction: MintTransaction, recipient: string | undefined): ReturnType<typeof reviewMint> {
   return reviewMint(transaction, recipient === undefined ? undefined : readMintRecipient(recipient));
+}
+
+/** Rejects a configuration with a repeated entry, which older tools write and older nodes accept. */
+function requireNoRepeat(transaction: MintTransaction): void {
+  if (transaction.kind === "mintConfigTx") requireDistinctConfigs(transaction.tx.prefix.configs);
 }
 
 /** Returns whether a tombstone block is set. Zero counts as unset (04 section 2.16). */

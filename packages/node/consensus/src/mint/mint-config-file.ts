@@ -17,6 +17,7 @@ import {
   signerIdentityShape,
 } from "../config/signer-identity.ts";
 import { withConsensusErrors } from "../document/errors.ts";
+import { requireDistinctConfigs } from "./repeated-config.ts";
 
 /** A mint configuration for governors to approve. It specifies who can mint a token and how much. */
 export interface MintConfigRequest {
@@ -72,18 +73,17 @@ const mintConfigFileShape: Shape<MintConfigFile> = struct<MintConfigFile>({
  * Parses a mint configuration file (04 section 2.16).
  *
  * @throws ConsensusError `Malformed`, `LimitExceeded`, `InvalidField`, `UnknownSignerIdentity`, `NestingTooDeep`,
- * `SignerSetValidationFailed`
+ * `SignerSetValidationFailed`, `InvalidSignerSet` (an entry is listed twice)
  */
 export function parseMintConfigFile(json: string, options: ParseOptions = {}): MintConfigRequest {
   const { configs, signerIdentities, ...rest } = withConsensusErrors(() =>
     readJson(json, mintConfigFileShape, options),
   );
-  return {
-    ...rest,
-    configs: configs.map(({ mintLimit, minters }) => ({
-      tokenId: rest.tokenId,
-      signerSet: resolveSignerIdentity(minters, signerIdentities),
-      mintLimit,
-    })),
-  };
+  const resolved = configs.map(({ mintLimit, minters }) => ({
+    tokenId: rest.tokenId,
+    signerSet: resolveSignerIdentity(minters, signerIdentities),
+    mintLimit,
+  }));
+  requireDistinctConfigs(resolved);
+  return { ...rest, configs: resolved };
 }

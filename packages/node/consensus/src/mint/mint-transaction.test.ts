@@ -229,6 +229,16 @@ describe("mint configuration files", () => {
     ["a limit that is a string", { total_mint_limit: "107" }, "InvalidField"],
     ["an undefined identity", { signer_identities: {} }, "UnknownSignerIdentity"],
     [
+      "an entry that is listed twice, under different spellings",
+      {
+        configs: [{ type: "Identity", name: "Minter" }, single(2), single(1)].map((minters) => ({
+          mint_limit: 1,
+          minters,
+        })),
+      },
+      "InvalidSignerSet",
+    ],
+    [
       "circular identities",
       { signer_identities: { Minter: { type: "Identity", name: "Minter" } } },
       "NestingTooDeep",

@@ -5,6 +5,8 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { MintManager } from "./mint-manager.ts";
 import { appendMints, mintConfigTx, mintTx, TEST_RULES, TOKEN } from "./testing/test-mints.ts";
 import { sampleChain, TestStore } from "./testing/test-store.ts";
+import { TxManager } from "./tx-manager.ts";
+import { nodeValueRules } from "./value-rules.ts";
 
 const STRANGER = new Uint8Array(32).fill(9);
 const origin = sampleChain(1);
@@ -48,6 +50,42 @@ describe("a mint configuration", () => {
       code: "InvalidBlockVersion",
       detail: { blockVersion: 1 },
     });
+  });
+
+  test("must not list an entry twice, which is checked after the signature", () => {
+    const entry = mintConfigTx(1).prefix.configs[0]!;
+    const signers = [entry.signerSet.individualSigners[0]!, ed25519PublicKey(STRANGER)];
+    const [shared, reordered] = [signers, signers.toReversed()].map((individualSigners) => ({
+      ...entry,
+      signerSet: { ...entry.signerSet, individualSigners },
+    }));
+    const configs = [entry, { ...entry, mintLimit: entry.mintLimit + 1n }, shared!, reordered!];
+    expect(manager.refusalOfMintConfigTx(mintConfigTx(1, { configs }))).toBeUndefined();
+
+    const repeating = { configs: [...configs, structuredClone(entry)] };
+    expect(manager.refusalOfMintConfigTx(mintConfigTx(1, repeating))).toEqual({ code: "InvalidSignerSet" });
+    expect(manager.refusalOfMintConfigTx(mintConfigTx(1, repeating, STRANGER))).toEqual({
+      code: "InvalidSignature",
+    });
+  });
+
+  test("with a repeated entry is valid in an older peer's vote, and its blocks and mints can be formed", () => {
+    const entry = mintConfigTx(1).prefix.configs[0]!;
+    const repeating = { configs: [entry, entry] };
+    const tx = mintConfigTx(1, repeating);
+    const unused = () => Promise.reject(new Error("mints need no transaction calls"));
+    const rules = nodeValueRules(
+      new TxManager({ txsAreWellFormed: unused, txsForPeer: unused }, ledger.store),
+      manager,
+    );
+    expect(rules.isValid({ kind: "mintConfigTx", tx })).toBe(true);
+    expect(rules.isValid({ kind: "mintConfigTx", tx: mintConfigTx(1, repeating, STRANGER) })).toBe(false);
+
+    appendMints(ledger.store, { mintConfigTxs: [tx] });
+    const mint = mintTx(2);
+    expect(rules.isValid({ kind: "mintTx", tx: mint })).toBe(true);
+    appendMints(ledger.store, { mintTxs: [manager.configured(mint)!] });
+    expect(ledger.store.blockCount()).toBe(3n);
   });
 
   test("must not expire before the next block", () => {

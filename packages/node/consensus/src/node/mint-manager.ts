@@ -13,6 +13,7 @@ import {
   validateMintTx,
 } from "@mobilecoin-ts/transaction";
 import type { ConfiguredMintTx } from "../form-block.ts";
+import { findRepeatedConfig } from "../mint/repeated-config.ts";
 
 /** The names in `MintValidationResultCode` other than `Ok` (04 section 2.9). */
 type MintRejectionCode =
@@ -51,15 +52,20 @@ export class MintManager {
     this.#blockVersion = blockVersion;
   }
 
-  /** Returns the reason that the mint configuration cannot currently be appended, or undefined if it is valid. */
-  refusalOfMintConfigTx(tx: MintConfigTx): MintRejection | undefined {
+  /**
+   * Returns the reason that the mint configuration cannot currently be appended, or undefined if it is valid.
+   *
+   * @param options.allowsRepeats Whether an entry may be listed twice, as it may in a peer's vote.
+   */
+  refusalOfMintConfigTx(tx: MintConfigTx, { allowsRepeats = false } = {}): MintRejection | undefined {
     const { tokenId, nonce } = tx.prefix;
     if (this.#store.mintConfigNonceBlock(nonce, tokenId) !== undefined) return { code: "NonceAlreadyUsed" };
     const governors = this.#governors.get(tokenId);
     if (governors === undefined) return { code: "NoGovernors", detail: { tokenId } };
     return catchRejection(() => {
       validateMintConfigTx(tx, governors, this.#context());
-      return undefined;
+      if (allowsRepeats || findRepeatedConfig(tx.prefix.configs) === undefined) return undefined;
+      return { code: "InvalidSignerSet" };
     });
   }
 

@@ -22,7 +22,9 @@ export function nodeValueRules(
         case "txHash":
           return txManager.has(value.hash) && txManager.refusalOf(value.hash) === undefined;
         case "mintConfigTx":
-          return mintManager.refusalOfMintConfigTx(value.tx) === undefined;
+          // Nodes of release 0.12 and of the reference's 7 still nominate a configuration with a repeated entry. Ignoring
+          // their messages would stop every network in which neither kind of node forms a quorum alone.
+          return mintManager.refusalOfMintConfigTx(value.tx, { allowsRepeats: true }) === undefined;
         case "mintTx":
           return mintManager.refusalOfMintTx(value.tx) === undefined;
       }
