@@ -4,6 +4,7 @@ export { type BlockSupply, MAX_CONCURRENT_FETCHES, prepareDownloads } from "./ap
 export { blockRowsCodec, type PreparedBlock, prepareBlock } from "./append/prepared-block.ts";
 export { METADATA_SINCE_VERSION } from "./append/range-writer.ts";
 export { convertLedger } from "./convert-ledger.ts";
+export { OldDataWriter } from "./old-data-writer.ts";
 export type { TxOutFormat } from "./range-reader.ts";
 export { scanRows } from "./scan-rows.ts";
 export { findSpaceWarning } from "./space-warning.ts";

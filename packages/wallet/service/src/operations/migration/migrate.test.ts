@@ -114,7 +114,7 @@ describe("mobilecoind", () => {
 
   /**
    * This fixture was written by LMDB 0.9 with mobilecoind's tables. It has 60 monitors, one with a 4,000-character
-   * name.
+   * name. Its format version, 20200805, was edited in afterwards.
    */
   beforeEach(() => {
     mkdirSync(join(directory, "db"));

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { decodeAccountKey } from "@mobilecoin-ts/account";
-import { aesGcm, blake2b512, bytesToHex, equalBytes, utf8 } from "@mobilecoin-ts/crypto";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LedgerError } from "@mobilecoin-ts/ledger";
 import { OldDataFile } from "@mobilecoin-ts/ledger-store";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
@@ -11,23 +11,14 @@ import { addAmount, type Balances } from "../../../engine/migration/balances.ts"
 import { WalletServiceError } from "../../../model/error.ts";
 import { explainDamage } from "../damage.ts";
 import type { ForeignMonitor, ForeignWallet } from "../source-wallet.ts";
+import { unlockDatabase } from "./unlock-database.ts";
 
 const MONITORS = "mobilecoind_db:monitor_store:monitor_id_to_monitor_data";
 const UNSPENT = "mobilecoind_db:utxo_store:utxo_id_to_utxo";
 /** Maps the key image of each unspent output to its monitor's id, followed by its subaddress index. */
 const OWNERS = "mobilecoind_db:utxo_store:key_image_to_subaddress_id";
-const ENCRYPTION = "db_crypto";
-/**
- * The plaintext of the test value that is used to verify the password. An encrypted database stores its ciphertext in
- * the `ENCRYPTION` table.
- */
-const TEST_VALUE = utf8("true");
 
-const PASSWORD_LENGTH = 32;
-const KEY_LENGTH = 32;
 const MONITOR_ID_LENGTH = 32;
-const NONCE_LENGTH = 12;
-const NOTHING = new Uint8Array(0);
 
 interface StoredMonitor extends Omit<ForeignMonitor, "accountKey" | "snapshot"> {
   readonly nextBlock: bigint;
@@ -66,7 +57,7 @@ const unspentCodec: Codec<UnspentTxOut> = message("UnspentTxOut", {
  * @param password The 32 bytes that `UnlockDb` takes, if the database is encrypted.
  * @throws WalletServiceError `WrongPassphrase`, `SourceUnsupported`, `SourceDamaged`
  */
-export function readMobilecoind(directory: string, password: Uint8Array = NOTHING): ForeignWallet {
+export function readMobilecoind(directory: string, password: Uint8Array = new Uint8Array(0)): ForeignWallet {
   try {
     using file = new OldDataFile(join(directory, "data.mdb"));
     return readTables(file, password);
@@ -80,7 +71,7 @@ export function readMobilecoind(directory: string, password: Uint8Array = NOTHIN
 }
 
 function readTables(file: OldDataFile, password: Uint8Array): ForeignWallet {
-  const decrypt = decryptionOf(file, password);
+  const decrypt = unlockDatabase(file, password);
   const { attempts, balances } = readUnspent(file);
   const monitors = Array.from(file.table(MONITORS), ([id, value]) =>
     explainDamage(`monitor ${bytesToHex(id)}`, () =>
@@ -121,27 +112,4 @@ function readUnspent(file: OldDataFile) {
     addAmount(sums, output);
   }
   return { attempts, balances: balances.has(undefined) ? undefined : balances };
-}
-
-/**
- * Verifies the password and returns a function that decrypts the database's values.
- *
- * @throws WalletServiceError `WrongPassphrase`
- */
-function decryptionOf(file: OldDataFile, password: Uint8Array): (value: Uint8Array) => Uint8Array {
-  const [encrypted] = file.table(ENCRYPTION);
-  if (encrypted === undefined) return (value) => value;
-  const secret = blake2b512("mc_mobilecoind", password);
-  const key = secret.subarray(0, KEY_LENGTH);
-  const nonce = secret.subarray(KEY_LENGTH, KEY_LENGTH + NONCE_LENGTH);
-  const isRight =
-    password.length === PASSWORD_LENGTH &&
-    equalBytes(aesGcm.encrypt(key, nonce, NOTHING, TEST_VALUE), encrypted[1]);
-  if (!isRight) {
-    throw new WalletServiceError(
-      "WrongPassphrase",
-      `wrong password for this encrypted database: use the ${PASSWORD_LENGTH} bytes that clients send to UnlockDb`,
-    );
-  }
-  return (value) => aesGcm.decrypt(key, nonce, NOTHING, value);
 }
