@@ -1,3 +1,4 @@
+import { FIRST_SAFE_NODE } from "../apps/cli/src/health/node-release.ts";
 import { monitoringFiles } from "./monitoring/files.ts";
 import { systemdFiles } from "./systemd.ts";
 
@@ -8,5 +9,6 @@ export const GENERATED = ["deploy/systemd/*.{service,conf}", "deploy/monitoring/
 export function deploymentFiles(): ReadonlyMap<string, string> {
   const files = new Map([...systemdFiles()].map(([name, text]) => [`deploy/systemd/${name}`, text]));
   for (const [path, text] of monitoringFiles()) files.set(path, text);
+  files.set("deploy/fog/playbook/first-safe-node.txt", `${FIRST_SAFE_NODE}\n`);
   return files;
 }

@@ -1,10 +1,12 @@
 /** Runs the playbook's checks with Ansible, on invented descriptions of the two machines. No machine is contacted. */
+
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
+import { FIRST_SAFE_NODE } from "../../apps/cli/src/health/node-release.ts";
 import { ANSIBLE_SETTINGS } from "./playbook-tasks.ts";
 
 const PLAYBOOK = join(import.meta.dirname, "../../deploy/fog/playbook");
@@ -38,6 +40,7 @@ const BLANK = {
   pccs_url: encode("https://pccs.test/"),
   installed_enclaves: "",
   backed_up_enclaves: "",
+  node_version: "",
 };
 type Machine = Partial<typeof BLANK & { peer_address: string }>;
 
@@ -51,6 +54,7 @@ const STORAGE: Machine = {
 };
 const HOST: Machine = { ...STORAGE, has_host: true, has_host_files: true, installed_enclaves: encode(LOCK) };
 const FIRST: Machine = { ...HOST, has_database: true };
+const OLD_NODE: Machine = { node_version: encode("26.9.0") };
 const CREATE = { fog_create: "true" };
 const REBUILD = { fog_rebuild: "true", fog_old_machines_are_off: "true" };
 const CONTINUE = { fog_continue_on: "second", fog_old_machines_are_off: "true" };
@@ -128,6 +132,15 @@ test.for<[string, Machine, Machine, object, string]>([
     { ...CONTINUE, fog_continue_on: "first" },
     "failover on first",
   ],
+  [
+    "accepts a safe Node.js",
+    FIRST,
+    { ...HOST, node_version: encode(FIRST_SAFE_NODE) },
+    {},
+    "update on first",
+  ],
+  ["rebuilds next to an old Node.js", STORAGE, { ...HOST, ...OLD_NODE }, REBUILD, "rebuild on first"],
+  ["continues alone on an old Node.js", {}, { ...FIRST, ...OLD_NODE }, CONTINUE, "update on second"],
   ["continues alone without a restore", {}, FIRST, CONTINUE, "update on second"],
   [
     "finishes an interrupted failover",
@@ -196,6 +209,8 @@ test.for<[string, Machine, Machine, object, string]>([
     "other enclaves",
   ],
   ["a first machine without its database", HOST, HOST, {}, "lost its database"],
+  ["a creation on an old Node.js", OLD_NODE, {}, CREATE, "Node.js 26.9.0 lets any client crash"],
+  ["an update on an old Node.js", FIRST, { ...HOST, ...OLD_NODE }, {}, `at least ${FIRST_SAFE_NODE}`],
   ["fewer archives", FIRST, HOST, { fog_archives: ["https://archive.test/"] }, "never rewrites"],
   ["another PCCS", FIRST, HOST, { fog_pccs_url: "https://pccs.test/v4/" }, "never rewrites"],
   ["another domain", FIRST, HOST, { fog_domain: "other.test" }, "Set fog_domain back"],

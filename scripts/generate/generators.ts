@@ -44,6 +44,7 @@ export const GENERATORS: readonly Generator[] = [
     name: "deployment",
     script: "deploy/write.ts",
     files: [
+      "deploy/fog/playbook/first-safe-node.txt",
       "deploy/systemd/*.{service,conf}",
       "deploy/monitoring/**/*.{yaml,json}",
       "docs/operators/{alerts,fog-alerts}.md",

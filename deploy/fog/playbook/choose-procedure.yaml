@@ -140,3 +140,17 @@
       problem: >-
         The package has other enclaves than this host or its backup, so wallets would reject them. Use the package that the host ran,
         and follow "Upgrade" in docs/operators/fog-maintenance.md.
+
+# A recovery must not wait for an upgrade, so the next ordinary run reports it. A blank machine gets the latest release.
+- name: Check that Node.js has no known remote crash
+  vars:
+    installed: "{{ fog_machine.node_version | default('') | b64decode }}"
+    required: "{{ lookup('ansible.builtin.file', 'first-safe-node.txt') }}"
+  ansible.builtin.assert:
+    that: installed == "" or installed is version(required, ">=")
+    fail_msg: >-
+      Node.js {{ installed }} lets any client crash a TLS or HTTP/2 server. Install the latest Node.js 26, at least {{ required }}, on this
+      machine (from NodeSource: apt-get update && apt-get install nodejs). Then run the playbook again, which restarts one host at a time.
+      Nothing was changed.
+    quiet: true
+  when: not (fog_restores_database or fog_is_alone)

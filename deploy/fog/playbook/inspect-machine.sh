@@ -46,6 +46,7 @@ report has_address has_address
 report resolves_domain getent hosts "$domain"
 report is_mounted mountpoint "$storage"
 report has_node has_node
+{ ! has_node 2>/dev/null || node --version | tr -d 'v\n'; } | report_text node_version
 report has_unfinished_packages test -n "$(dpkg --audit 2>/dev/null)$(ls /var/lib/dpkg/updates 2>/dev/null)"
 echo "memory_bytes: $(($(awk '/^MemTotal:/ { print $2 }' /proc/meminfo) * 1024))"
 echo "enclave_memory_bytes: $(cat /sys/devices/system/node/node*/x86/sgx_total_bytes 2>/dev/null | awk '{ sum += $1 } END { printf "%.0f", sum }')"

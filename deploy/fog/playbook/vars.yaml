@@ -72,4 +72,4 @@ fog_network_flags: >-
 # The files whose changes need a restart of the host.
 fog_service_inputs: >-
   {{ fog_package_copy }} {{ fog_host_directory }}/fog.toml {{ fog_host_directory }}/network.json {{ fog_ca_file }}
-  /etc/systemd/system/mobilecoin-fog.service /etc/systemd/system/mobilecoin-fog.service.d
+  /etc/systemd/system/mobilecoin-fog.service /etc/systemd/system/mobilecoin-fog.service.d /usr/bin/node /usr/local/bin/node

@@ -14,6 +14,7 @@ import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
 import { checkExpiry, reportLowDiskSpace } from "./check-files.ts";
 import { CHECK_DATABASE } from "./check-fog.ts";
 import { reportMissingKey } from "./check-ingest.ts";
+import { checkNodeRelease } from "./check-node-release.ts";
 import { FORK_ADVICE, FORK_RUNBOOK } from "./compare-chains.ts";
 import { RESIZE_MAPS } from "./host-advice.ts";
 import type { NodeStatus } from "./node-info.ts";
@@ -87,6 +88,8 @@ export function checkMetrics(
   for (const part of parts) checkFog(check, part);
   checkOutputMap(check, metrics);
   checkCertificates(check, metrics);
+  for (const version of new Set(metrics.where("nodejs_version_info", "version", 1)))
+    checkNodeRelease(check.findings, check.about, version);
   const walletBlocks = metrics.value("wallet_service_local_blocks");
   const [known] = NETWORK_BLOCKS.evaluate(samples);
   const blocks = walletBlocks ?? known?.value ?? 0;

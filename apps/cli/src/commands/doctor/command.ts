@@ -6,6 +6,7 @@ import { INTERRUPTED } from "../../core/interruptible.ts";
 import { userPath } from "../../core/user-path.ts";
 import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { resolveCommand } from "../../reference/programs.ts";
+import { checkNodeRelease } from "./check-node-release.ts";
 import { checkOptions } from "./check-options.ts";
 import { Findings, PROBLEMS_FOUND } from "./findings.ts";
 import { DEFAULT_TIMEOUT_SECONDS, NETWORK_TIMEOUT_SECONDS } from "./server-check.ts";
@@ -113,6 +114,7 @@ async function checkConfiguration(
     return;
   }
   for (const option of mandatory) option.mandatory = true;
+  checkNodeRelease(findings, server.name(), process.versions.node);
   await checkOptions(findings, server);
   const { signingChain, signingKey } = server.opts<{ signingChain?: string; signingKey?: string }>();
   if (server.name() === "fog-report-server" && signingChain !== undefined && signingKey !== undefined) {
