@@ -12,6 +12,6 @@ if (existsSync(".env.local")) {
     allow_private: true,
   });
   const settings = `SERVICE_URL=${serviceUrl}\nSHOP_URL=${shopUrl}\nACCOUNT_ID=${account.id}\nWEBHOOK_SECRET=${secret}\n`;
-  writeFileSync(".env.local", settings, { mode: 0o600 });
+  writeFileSync(".env.local", settings, { flag: "wx", mode: 0o600 });
   console.log("Saved the settings in .env.local. Start the shop with: npm run dev");
 }

@@ -1,6 +1,7 @@
-import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DEVELOPMENT_CERTIFICATE_FILE, DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { DevnetError } from "./error.ts";
 import { isNetworkFile } from "./plan/network-file.ts";
 import { isNodeFile } from "./state/node-file.ts";
@@ -72,7 +73,7 @@ const MAX_NAMES = 3;
  * @throws DevnetError `ForeignFolder`, or `FolderUnusable` if the directory cannot be read.
  */
 export function requireDevnetFolder(dataDir: string): void {
-  if (!existsSync(dataDir) || existsSync(join(dataDir, MARKER_FILE))) return;
+  if (!pathExists(dataDir) || pathExists(join(dataDir, MARKER_FILE))) return;
   // Networks created by the first release have no marker file. If such a network was killed during startup, its
   // directory contains only `node.json`.
   if (isNodeFile(dataDir) || isNetworkFile(dataDir)) return;
@@ -92,7 +93,7 @@ export function claimDirectory(dataDir: string): void {
   requireDevnetFolder(dataDir);
   mkdirSync(dataDir, { recursive: true });
   const mark = join(dataDir, MARKER_FILE);
-  if (!existsSync(mark)) writeFileSync(mark, MARKER);
+  if (!pathExists(mark)) writeFileSync(mark, MARKER);
 }
 
 function isOurs(dataDir: string, name: string): boolean {

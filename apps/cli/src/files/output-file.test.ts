@@ -77,3 +77,9 @@ test("preserves links and permissions when updating a file, and leaves no tempor
   expect(statSync(path("tokens")).mode & 0o777).toBe(0o640);
   expect(readdirSync(directory).sort()).toEqual(["link", "tokens"]);
 });
+
+test.skipIf(process.platform === "win32")("does not replace a file that it cannot examine", () => {
+  symlinkSync("loop", path("loop"));
+  expect(() => writeOutput(path("loop"), "result", {})).toThrow("cannot write");
+  expect(() => statSync(path("loop"))).toThrow("ELOOP");
+});

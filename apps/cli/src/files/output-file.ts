@@ -146,15 +146,12 @@ function isRenameForbidden(error: unknown): boolean {
   return code === "EACCES" || code === "EPERM" || code === "EBUSY" || code === "EROFS";
 }
 
-/**
- * Returns a file's metadata, or undefined if the path is missing or inaccessible. If it is inaccessible, the write that
- * follows reports the reason.
- */
+/** Returns an output file's metadata, or undefined if it is missing. @throws CliError if it cannot be examined. */
 function statOf(path: string): BigIntStats | undefined {
   try {
-    return statSync(path, { bigint: true });
-  } catch {
-    return undefined;
+    return statSync(path, { bigint: true, throwIfNoEntry: false });
+  } catch (cause) {
+    throw cannotWrite(path, cause);
   }
 }
 
@@ -172,8 +169,13 @@ function isStream(path: string, target: BigIntStats): boolean {
  * give one file many names.
  */
 function isSameFile(target: BigIntStats, path: string): boolean {
-  const other = statOf(path);
-  return other !== undefined && other.dev === target.dev && other.ino === target.ino;
+  try {
+    const other = statSync(path, { bigint: true });
+    return other.dev === target.dev && other.ino === target.ino;
+  } catch {
+    // An input need not be a path, and the command reports one that it cannot read.
+    return false;
+  }
 }
 
 function isOwnResult(path: string, target: BigIntStats, { isOwn }: OutputRule): boolean {

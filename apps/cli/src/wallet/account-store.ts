@@ -20,7 +20,7 @@ import {
   devnetFogAccountName,
 } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { FileLock, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { FileLock, pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { z } from "zod";
 import { CliError } from "../core/cli-error.ts";
 import {
@@ -212,7 +212,7 @@ export class AccountStore {
 
   #readNetwork(name: string): z.infer<typeof accountNetwork> | undefined {
     const path = join(this.#directory, `${name}.network.json`);
-    if (!this.#files().has(name) || !existsSync(path)) return undefined;
+    if (!this.#files().has(name) || !pathExists(path)) return undefined;
     try {
       return accountNetwork.parse(JSON.parse(readTextFile(path)));
     } catch (cause) {
@@ -431,7 +431,7 @@ export class AccountStore {
 
   /** Returns the key file paths, keyed and sorted by account name. */
   #files(): ReadonlyMap<string, string> {
-    if (!existsSync(this.#directory)) return new Map();
+    if (!pathExists(this.#directory)) return new Map();
     // If `encrypt` was killed between its two steps, the unencrypted file sorts last and stays in effect.
     const files = readdirSync(this.#directory)
       .filter((file) => KEY_FILE.test(file))

@@ -1,6 +1,5 @@
 /** Stores the description of a network that was downloaded from a URL, so that `cancel` can open a wallet offline. */
-import { existsSync } from "node:fs";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { formatNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { readNetworkFile } from "../files/network-files.ts";
 import { isDownloaded } from "../network/named-network.ts";
@@ -15,5 +14,5 @@ export function saveNetworkCopy(dataDir: string, name: string, network: Network)
 /** Returns the network that `saveNetworkCopy` last stored under a name, if any. */
 export function findNetworkCopy(dataDir: string, name: string): Network | undefined {
   const path = networkCopyPath(dataDir, name);
-  return existsSync(path) ? readNetworkFile(path).network : undefined;
+  return pathExists(path) ? readNetworkFile(path).network : undefined;
 }

@@ -1,8 +1,8 @@
-import { existsSync, mkdirSync, readdirSync } from "node:fs";
+import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { CliError } from "../core/cli-error.ts";
 
 /** A subaddress that the user has created, with its optional name. */
@@ -32,7 +32,7 @@ export class SubaddressStore {
 
   /** Returns the recorded indices in ascending order. */
   indices(): readonly bigint[] {
-    if (!existsSync(this.#directory)) return [];
+    if (!pathExists(this.#directory)) return [];
     return readdirSync(this.#directory)
       .flatMap((file) => FILE.exec(file)?.[1] ?? [])
       .map(BigInt)

@@ -1,10 +1,10 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { encodeEd25519PrivateDer, encodePem } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { createDevelopmentReportSigner, type ReportSigner } from "@mobilecoin-ts/fog";
 import { parseReportSigner } from "@mobilecoin-ts/fog-report";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { REPORT_CHAIN_FILE } from "./fog-info.ts";
 
 /**
@@ -14,7 +14,7 @@ import { REPORT_CHAIN_FILE } from "./fog-info.ts";
 export async function loadOrCreateReportSigner(directory: string): Promise<ReportSigner> {
   const chainFile = join(directory, REPORT_CHAIN_FILE);
   const keyFile = join(directory, "report-key.pem");
-  if (!existsSync(chainFile) || !existsSync(keyFile)) {
+  if (!pathExists(chainFile) || !pathExists(keyFile)) {
     const { chain, privateKey } = await createDevelopmentReportSigner(new Date());
     mkdirSync(directory, { recursive: true });
     writeFileAtomicallySync(keyFile, encodePem("PRIVATE KEY", encodeEd25519PrivateDer(privateKey)), {

@@ -1,8 +1,9 @@
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { createIdempotencyKey, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { UNITS_PER_MOB } from "@mobilecoin-ts/transaction";
 import type { NetworkAccess } from "../client/network-access.ts";
@@ -64,7 +65,7 @@ export async function startFog(
   }
   try {
     const funded = join(directory, "funded");
-    if (!existsSync(funded)) {
+    if (!pathExists(funded)) {
       await fundAccounts(ledger, fog);
       writeFileSync(funded, "");
     }

@@ -1,9 +1,10 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import { type BlockData, makeOriginBlock, newOriginBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import {
   type BlockVersion,
   blockVersion,
@@ -28,7 +29,7 @@ const ORIGIN_OUTPUTS = MAX_INPUTS * RING_SIZE;
  * MOB among the funded accounts.
  */
 export async function writeOriginBlocks(plan: NetworkPlan): Promise<void> {
-  const missing = plan.nodes.filter((node) => !existsSync(join(nodeLedgerFolder(node), "data.mdb")));
+  const missing = plan.nodes.filter((node) => !pathExists(join(nodeLedgerFolder(node), "data.mdb")));
   if (missing.length === 0) return;
   const origin = missing.length === plan.nodes.length ? newDevnetOrigin() : await storedOriginBlock(plan);
   for (const node of missing) {
@@ -67,7 +68,7 @@ export async function syncLedgers(plan: NetworkPlan): Promise<void> {
 /** Returns the origin block from an existing node ledger, or a new one if no node has it. */
 async function storedOriginBlock(plan: NetworkPlan) {
   for (const node of plan.nodes) {
-    if (!existsSync(join(nodeLedgerFolder(node), "data.mdb"))) continue;
+    if (!pathExists(join(nodeLedgerFolder(node), "data.mdb"))) continue;
     const store = LedgerStore.open(nodeLedgerFolder(node), { readOnly: true });
     try {
       if (store.blockCount() > 0n) return store.blockData(0n);

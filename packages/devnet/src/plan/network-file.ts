@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import {
   DocumentError,
@@ -16,7 +15,7 @@ import {
   withDefault,
 } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { type BlockVersion, blockVersion, MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "../error.ts";
 import { DEFAULT_APP_URL, DEFAULT_COMBINED_FOG_URL, type ServiceUrls } from "../fog/service-urls.ts";
@@ -104,7 +103,7 @@ function path(dataDir: string): string {
 
 /** Returns whether a data directory has a `network.json`. */
 export function hasNetworkPlan(dataDir: string): boolean {
-  return existsSync(path(dataDir));
+  return pathExists(path(dataDir));
 }
 
 /**

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import {
   type BlockchainConfig,
@@ -17,7 +17,7 @@ import {
 } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { type BlockVersion, DEFAULT_MINIMUM_FEE, MOB_TOKEN_ID, supports } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "../error.ts";
 import type { NetworkPlan } from "./plan-types.ts";
@@ -58,7 +58,7 @@ export function devnetConfig({ dataDir, blockVersion }: NetworkPlan): Blockchain
  * @throws DevnetError `TokensDiffer` if the user added tokens that this block version does not support.
  */
 export function settleTokens(dataDir: string, before: BlockVersion, now: BlockVersion): void {
-  if (!existsSync(tokensFile(dataDir))) {
+  if (!pathExists(tokensFile(dataDir))) {
     writeTokens(dataDir, NEW_MOB_ENTRY, now);
     return;
   }
@@ -116,7 +116,7 @@ function writeTokens(dataDir: string, mob: object, version: BlockVersion): void 
 /** Returns the 32-byte public key of a token's governor, creating the private key on first use. */
 function governorOf(dataDir: string, tokenId: bigint): Uint8Array {
   const file = governorKeyFile(dataDir, tokenId);
-  if (!existsSync(file)) {
+  if (!pathExists(file)) {
     mkdirSync(dirname(file), { recursive: true });
     const pem = encodePem("PRIVATE KEY", encodeEd25519PrivateDer(systemRandom(32)));
     writeFileAtomicallySync(file, pem, { secret: true, exclusive: true });

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   AttestationError,
@@ -16,7 +16,7 @@ import { equalBytes } from "@mobilecoin-ts/crypto";
 import { DocumentError } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { type StatedEnclave, statedEnclaveOf } from "@mobilecoin-ts/enclave";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { DevnetError } from "../error.ts";
 
 /**
@@ -92,7 +92,7 @@ function writeTrustedIdentities(dataDir: string, measurements: Readonly<Record<s
 /** Returns the identity that the network's enclaves report, or undefined if they report their own measurement. */
 export function readStatedEnclave(dataDir: string): StatedEnclave | undefined {
   const file = sigStructFile(dataDir);
-  if (!existsSync(file)) return undefined;
+  if (!pathExists(file)) return undefined;
   const stated = statedEnclaveOf(sigStructOf(file));
   return equalBytes(stated.mrSigner, simulatedMeasurement(new Uint8Array(32), 0).mrSigner)
     ? undefined

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 
 /** Returns the path of the file that names the snapshot being restored. It exists only during a revert. */
 export function revertJournalFile(dataDir: string): string {
@@ -8,7 +9,7 @@ export function revertJournalFile(dataDir: string): string {
 
 /** Returns whether a revert is running or was interrupted. The ledgers must not be opened in that case. */
 export function isReverting(dataDir: string): boolean {
-  return existsSync(revertJournalFile(dataDir));
+  return pathExists(revertJournalFile(dataDir));
 }
 
 export function revertIdFile(dataDir: string): string {
@@ -18,5 +19,5 @@ export function revertIdFile(dataDir: string): string {
 /** Returns a random id (32 hex digits) that changes with every revert, or undefined if there has been no revert. */
 export function readRevertId(dataDir: string): string | undefined {
   const file = revertIdFile(dataDir);
-  return existsSync(file) ? readFileSync(file, "utf8") : undefined;
+  return pathExists(file) ? readFileSync(file, "utf8") : undefined;
 }

@@ -3,12 +3,12 @@
  * last. A revert records its snapshot before it changes anything, and can be repeated, so the next start completes an
  * interrupted one. A snapshot's name appears only inside its manifest, never in a path.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { copyFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { DevnetError } from "../error.ts";
 import { readNetworkPlan, storeNetworkPlan } from "../plan/network-file.ts";
@@ -114,13 +114,14 @@ async function copyState(from: string, to: string): Promise<void> {
 
 /** Copies the state files under a relative path. Empty directories are copied too, because Fog's database needs them. */
 async function copyDirectory(from: string, to: string, directory: string): Promise<void> {
-  if (!existsSync(join(from, directory))) return;
+  if (!pathExists(join(from, directory))) return;
   const { mode } = await stat(join(from, directory));
   mkdirSync(join(to, directory), { recursive: true, mode });
   for (const name of readdirSync(join(from, directory))) {
     const path = `${directory}/${name}`;
-    if (LOCK_FILE.test(name) || !existsSync(join(from, path))) continue;
-    if ((await stat(join(from, path))).isDirectory()) await copyDirectory(from, to, path);
+    const entry = LOCK_FILE.test(name) ? undefined : statSync(join(from, path), { throwIfNoEntry: false });
+    if (entry === undefined) continue;
+    if (entry.isDirectory()) await copyDirectory(from, to, path);
     else if (isStatePath(path)) await copyFile(join(from, path), join(to, path));
   }
 }
@@ -128,7 +129,7 @@ async function copyDirectory(from: string, to: string, directory: string): Promi
 /** Returns the complete snapshots, oldest first. */
 function listSnapshots(dataDir: string): Snapshot[] {
   return listSnapshotFolders(dataDir)
-    .filter((directory) => existsSync(snapshotManifestFile(directory)))
+    .filter((directory) => pathExists(snapshotManifestFile(directory)))
     .map(readManifest)
     .sort((a, b) => a.sequence - b.sequence);
 }

@@ -1,4 +1,3 @@
-import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { compareBytes } from "@mobilecoin-ts/crypto";
@@ -12,7 +11,7 @@ import {
   LedgerError,
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
-import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "./ledger-store.ts";
 import { mergedArchiveParts } from "./merged-archive.ts";
@@ -60,9 +59,9 @@ async function readArchiveFile(path: string): Promise<Uint8Array> {
 
 /** Returns the index of the next block to export: one past the newest block that has a file (03 section 2.8.2). */
 export function nextBlockToExport(store: LedgerStore, directory: string): bigint {
-  if (!existsSync(directory)) return 0n;
+  if (!pathExists(directory)) return 0n;
   for (let index = store.blockCount() - 1n; index >= 0n; index--) {
-    if (existsSync(join(directory, archiveBlockPath(index)))) return index + 1n;
+    if (pathExists(join(directory, archiveBlockPath(index)))) return index + 1n;
   }
   return 0n;
 }

@@ -1,8 +1,7 @@
-import { existsSync } from "node:fs";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
-import { syncDirectory } from "@mobilecoin-ts/runtime/files";
+import { pathExists, syncDirectory } from "@mobilecoin-ts/runtime/files";
 import { renameWithRetry } from "@mobilecoin-ts/runtime/internal/rename";
 import { DATA_FILE } from "./data-file.ts";
 import { explainFailedWrite } from "./disk-space.ts";
@@ -42,12 +41,12 @@ export async function createDatabase(
     throw error;
   } finally {
     await rm(unfinished, { recursive: true, force: true }).finally(() => lock.release());
-    if (isNew && !existsSync(join(directory, DATA_FILE))) await rm(directory, { recursive: true });
+    if (isNew && !pathExists(join(directory, DATA_FILE))) await rm(directory, { recursive: true });
   }
 }
 
 function requireNoDatabase(directory: string): void {
-  if (!existsSync(join(directory, DATA_FILE))) return;
+  if (!pathExists(join(directory, DATA_FILE))) return;
   throw new LedgerError(
     "store",
     "InUse",

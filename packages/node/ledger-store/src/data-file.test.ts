@@ -1,4 +1,12 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { sampleChain } from "@mobilecoin-ts/ledger/testing";
@@ -137,3 +145,13 @@ test("reports the path of a directory that cannot be created or read", () => {
     expect.objectContaining({ code: "IO", data: { folder: nowhere } }),
   );
 });
+
+test.skipIf(process.platform === "win32").for(["data.mdb", "unmounted.mdb"])(
+  "creates no ledger in place of a link to %s",
+  (target) => {
+    symlinkSync(target, join(directory, "data.mdb"));
+    for (const options of [{ create: true }, { readOnly: true }])
+      expect(() => LedgerStore.open(directory, options)).toThrow(expect.objectContaining({ code: "IO" }));
+    expect(readdirSync(directory)).toEqual(["data.mdb"]);
+  },
+);

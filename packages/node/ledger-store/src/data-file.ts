@@ -1,6 +1,7 @@
-import { closeSync, existsSync, fstatSync, openSync, readSync } from "node:fs";
+import { closeSync, fstatSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
 import { LedgerError } from "@mobilecoin-ts/ledger";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { OldDataFile } from "./old-data-file.ts";
 
 /** The name of an LMDB environment's data file. */
@@ -43,7 +44,6 @@ type DataFileState = "empty" | "unfinished" | "interrupted" | "ready";
  * @throws LedgerError area `store`: `Corrupt`, `VersionIncompatible` for any LMDB data format other than 2, or `IO`.
  */
 export function inspectDataFile(path: string): DataFileState {
-  if (!existsSync(path)) return "empty";
   const { size, read } = readHead(path);
   if (size === 0) return "empty";
   const first = read(0, META.end);
@@ -124,8 +124,12 @@ interface Head {
   readonly read: (position: number, length: number) => DataView | undefined;
 }
 
+const NO_HEAD: Head = { size: 0, read: () => undefined };
+
+/** Reads the start of a file. A missing file has the size 0. */
 function readHead(path: string): Head {
   try {
+    if (!pathExists(path)) return NO_HEAD;
     const file = openSync(path, "r");
     try {
       const head = new Uint8Array(2 * MAX_PAGE_SIZE);
@@ -140,6 +144,8 @@ function readHead(path: string): Head {
       closeSync(file);
     }
   } catch (cause) {
+    // A file in place of the directory holds no database, and the caller reports that more clearly.
+    if (cause instanceof Error && "code" in cause && cause.code === "ENOTDIR") return NO_HEAD;
     throw new LedgerError("store", "IO", `cannot read ${path}`, { cause, data: { file: path } });
   }
 }

@@ -1,8 +1,8 @@
-import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { VoteFiles } from "@mobilecoin-ts/consensus/internal";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { CliError } from "../../core/cli-error.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 
@@ -36,7 +36,7 @@ export async function waiveLostVotes(options: WaiveOptions, terminal: Terminal):
   }
 
   const files = new VoteFiles(keyPath, store.block(0n).id);
-  if (!files.isMarked && !existsSync(keyPath)) {
+  if (!files.isMarked && !pathExists(keyPath)) {
     throw new CliError(`no node has used the sealed key ${keyPath}`, {
       advice: "check the path; after a lost disk, first start the node with --lost-votes",
     });

@@ -26,6 +26,7 @@ import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { newOriginBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { DEFAULT_FEE_MAP, governorsMapDigest } from "@mobilecoin-ts/transaction";
 import { CliError } from "../../core/cli-error.ts";
 import { userPath } from "../../core/user-path.ts";
@@ -151,9 +152,10 @@ function tokensOf({ tokens }: NetworkDescription): TokensConfig {
 
 /** Carries over the signature from an existing tokens file if its governors are unchanged. */
 function keepSignature(file: string, tokens: TokensConfig): TokensConfig {
-  if (!existsSync(file)) return tokens;
+  if (!pathExists(file)) return tokens;
+  const text = readTextFile(file);
   try {
-    const { governors, governorsSignature } = parseTokensConfig(readTextFile(file));
+    const { governors, governorsSignature } = parseTokensConfig(text);
     const isSame = equalBytes(governorsMapDigest(governors), governorsMapDigest(tokens.governors));
     return isSame ? { ...tokens, governorsSignature } : tokens;
   } catch {

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
 import { userPath } from "../../core/user-path.ts";
@@ -105,7 +105,7 @@ function resolveSecretsFile(command: Command): void {
     if (accountSecretsFile === undefined || accountSecretsFile === secretFile) return;
     command.error("error: --secret-file and --account-secrets-file name different files");
   }
-  const usesOtherDefault = !existsSync(SECRETS_FILE) && existsSync(FULL_SERVICE_SECRETS_FILE);
+  const usesOtherDefault = !pathExists(SECRETS_FILE) && pathExists(FULL_SERVICE_SECRETS_FILE);
   const file = accountSecretsFile ?? (usesOtherDefault ? userPath(FULL_SERVICE_SECRETS_FILE) : secretFile);
   command.setOptionValue("secretFile", file);
 }

@@ -1,2 +1,3 @@
 export { FileLock } from "./file-lock.ts";
+export { pathExists } from "./path-exists.ts";
 export { syncDirectory, writeFileAtomically, writeFileAtomicallySync } from "./write-file-atomically.ts";

@@ -39,7 +39,7 @@ export async function recoverKey(options: RecoverKeyOptions): Promise<SavedState
   const key = saved.summary?.ingressPubkey?.data;
   if (key === undefined || options.discardsUnusableKey === true || !(await isNeeded(key, options))) {
     logger.warn({ file: file.path }, "cannot unseal the saved ingress key; starting with a new key");
-    file.putAside(logger);
+    file.putAside();
     return undefined;
   }
   const peer = await fetchKey(key, options);

@@ -2,9 +2,11 @@ import {
   existsSync,
   mkdirSync,
   mkdtempDisposableSync,
+  readdirSync,
   readFileSync,
   rmSync,
   statSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -28,7 +30,7 @@ test("a deleted file is recreated as a secret, but an existing or a rejected one
   await file.recreateIfMissing(silentLogger);
   expect(readFileSync(file.path, "utf8")).toBe("from a backup");
 
-  file.putAside(silentLogger);
+  file.putAside();
   await file.recreateIfMissing(silentLogger);
   expect(existsSync(file.path)).toBe(false);
 });
@@ -43,4 +45,31 @@ test("a failure to recreate the file does not fail later writes", async () => {
   mkdirSync(directory.path);
   await file.write(createState(2));
   expect(file.read()).toMatchObject(createState(2));
+});
+
+test("only a damaged file is put aside, and one that cannot be read stays in place", () => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "state-file-"));
+  const file = new StateFile(join(directory.path, "state"));
+  expect(file.readOrPutAside(silentLogger)).toBeUndefined();
+  mkdirSync(file.path);
+  expect(() => file.readOrPutAside(silentLogger)).toThrow("EISDIR");
+  expect(readdirSync(directory.path)).toEqual(["state"]);
+
+  rmSync(file.path, { recursive: true });
+  writeFileSync(file.path, "damaged");
+  expect(file.readOrPutAside(silentLogger)).toBeUndefined();
+  expect(readdirSync(directory.path)).toEqual(["state.bak"]);
+});
+
+test.skipIf(process.platform === "win32")("a path that cannot be examined is not a first start", () => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "state-file-"));
+  const file = new StateFile(join(directory.path, "state"));
+  symlinkSync(file.path, file.path);
+  expect(() => file.readOrPutAside(silentLogger)).toThrow("ELOOP");
+
+  // A file that cannot be put aside would be overwritten.
+  rmSync(file.path);
+  symlinkSync("state.bak", `${file.path}.bak`);
+  writeFileSync(file.path, "damaged");
+  expect(() => file.readOrPutAside(silentLogger)).toThrow("ELOOP");
 });

@@ -1,8 +1,8 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { create, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
 import { concat } from "@mobilecoin-ts/crypto";
 import type { SavedIngressKey } from "@mobilecoin-ts/recovery";
-import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import { renameWithRetrySync } from "@mobilecoin-ts/runtime/internal/rename";
 import type { Logger } from "@mobilecoin-ts/service";
 import { decodeApiMessage, f, message } from "@mobilecoin-ts/wire";
@@ -58,30 +58,38 @@ export class StateFile {
   }
 
   /**
-   * Returns the saved state, or undefined if the file is missing or unusable. An unusable file is renamed to `.bak`,
+   * Returns the saved state, or undefined if the file is missing or damaged. A damaged file is renamed to `.bak`,
    * because the server can start without it and fetch its key from a peer.
+   *
+   * @throws the system's error if the file cannot be read, because its key may be intact
    */
   readOrPutAside(logger: Logger): SavedState | undefined {
+    const bytes = this.#readBytes();
     try {
-      return this.read();
+      return bytes && decodeStateFile(bytes, this.path);
     } catch (error) {
       logger.error({ err: error, file: this.path }, "Could not read state file; moving it to .bak");
-      this.putAside(logger);
+      this.putAside();
       return undefined;
     }
   }
 
   /** Returns the saved state, or undefined if the file is missing. Throws if it is unusable. */
   read(): SavedState | undefined {
-    if (!existsSync(this.path)) return undefined;
+    const bytes = this.#readBytes();
+    return bytes && decodeStateFile(bytes, this.path);
+  }
+
+  #readBytes(): Uint8Array | undefined {
+    if (!pathExists(this.path)) return undefined;
     this.#stored = new Uint8Array(readFileSync(this.path));
-    return decodeStateFile(this.#stored, this.path);
+    return this.#stored;
   }
 
   /** Returns an unused `.bak` path. An earlier backup may hold the only copy of a key, so later ones are numbered. */
   #findBackupPath(): string {
     let backup = `${this.path}.bak`;
-    for (let number = 2; existsSync(backup); number++) backup = `${this.path}.bak.${number}`;
+    for (let number = 2; pathExists(backup); number++) backup = `${this.path}.bak.${number}`;
     return backup;
   }
 
@@ -90,14 +98,14 @@ export class StateFile {
     await writeFileAtomically(this.#findBackupPath(), readFileSync(this.path), { secret: true });
   }
 
-  /** Renames the file to `.bak`, so that it does not block the next start. */
-  putAside(logger: Logger): void {
+  /**
+   * Renames the file to `.bak`, so that it does not block the next start.
+   *
+   * @throws the system's error. The server must not start then, because it would overwrite the file.
+   */
+  putAside(): void {
     this.#stored = undefined;
-    try {
-      renameWithRetrySync(this.path, this.#findBackupPath());
-    } catch (error) {
-      logger.error({ err: error, file: this.path }, "Could not move the state file to .bak");
-    }
+    renameWithRetrySync(this.path, this.#findBackupPath());
   }
 
   /** Replaces the file atomically. Resolves when this state or a later one is on disk. */
@@ -123,7 +131,7 @@ export class StateFile {
   /** Writes the file again if it has been deleted, because a crash would then lose the key. @throws the system's error */
   recreateIfMissing(logger: Logger): Promise<void> {
     const recreated = this.#written.then(async () => {
-      if (this.#stored === undefined || existsSync(this.path)) return;
+      if (this.#stored === undefined || pathExists(this.path)) return;
       await writeFileAtomically(this.path, this.#stored, { secret: true });
       logger.warn({ file: this.path }, "recreated the state file, which had been deleted");
     });

@@ -1,11 +1,11 @@
 /** Reads what a host's state files say about their keys, without unsealing or changing them. */
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { IngestClient, isOutstanding } from "@mobilecoin-ts/fog-ingest";
 import { StateFile } from "@mobilecoin-ts/fog-ingest/internal";
 import type { IngressKeyRecord } from "@mobilecoin-ts/recovery";
 import { findKey } from "@mobilecoin-ts/recovery/internal";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { createLoopbackUri } from "../client-servers.ts";
 import { SiteError } from "../error.ts";
 import { nameIngestServer } from "../ports/private-port.ts";
@@ -53,7 +53,7 @@ export function listSealedKeys(
         const key = slots.running.get(slot)?.ingressPublicKey ?? saved?.summary?.ingressPubkey?.data;
         if (key === undefined) return [];
         // A file from a separate server names no enclave. Ingest leaves it unchanged if it cannot unseal it.
-        const enclave = existsSync(`${file}.enclave`)
+        const enclave = pathExists(`${file}.enclave`)
           ? readFileSync(`${file}.enclave`, "utf8").trim()
           : enclaveId;
         const sealed = { slot, key: bytesToHex(key), enclave };

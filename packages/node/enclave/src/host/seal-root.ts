@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, readFileSync } from "node:fs";
+import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { systemRandom } from "@mobilecoin-ts/curve";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { EnclaveError } from "../error.ts";
 
 const LENGTH = 32;
@@ -16,7 +16,7 @@ const FILE = "seal-root";
  */
 export function loadOrCreateSealRoot(directory: string): Uint8Array {
   const file = join(directory, FILE);
-  if (!existsSync(file)) {
+  if (!pathExists(file)) {
     mkdirSync(directory, { recursive: true, mode: 0o700 });
     // If two processes race, both use the file that was created first.
     writeFileAtomicallySync(file, systemRandom(LENGTH), { secret: true, exclusive: true });
@@ -34,6 +34,6 @@ export function loadOrCreateSealRoot(directory: string): Uint8Array {
 /** Returns the key in a directory, or undefined if its file is missing or is not a valid seal root. */
 export function readSealRoot(directory: string): Uint8Array | undefined {
   const file = join(directory, FILE);
-  const root = existsSync(file) ? new Uint8Array(readFileSync(file)) : undefined;
+  const root = pathExists(file) ? new Uint8Array(readFileSync(file)) : undefined;
   return root?.length === LENGTH ? root : undefined;
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
@@ -21,6 +21,15 @@ describe("SealedKeyFile", () => {
     if (process.platform !== "win32") expect(statSync(file.path).mode & 0o077).toBe(0);
     expect(readdirSync(directory)).toEqual(["key"]);
   });
+
+  it.skipIf(process.platform === "win32").for(["key", "unmounted/key"])(
+    "does not take a link to %s for a first start",
+    (target) => {
+      const file = new SealedKeyFile(join(directory, "key"));
+      symlinkSync(target, file.path);
+      expect(() => file.read()).toThrow(file.path);
+    },
+  );
 
   it("treats an empty file as missing and rejects an unrelated file", () => {
     const file = new SealedKeyFile(join(directory, "key"));

@@ -1,5 +1,5 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { readFileSync, statSync } from "node:fs";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { EnclaveError } from "../error.ts";
 
 /** The maximum size of a sealed key, in bytes. */
@@ -14,13 +14,13 @@ export class SealedKeyFile {
   }
 
   /**
-   * Returns the stored sealed key, or undefined on the first run. Throws the system error if the file cannot be read.
+   * Returns the stored sealed key, or undefined on the first run. Throws if the file cannot be examined or read.
    *
    * @throws EnclaveError `Unseal` if the file is too large to be a sealed key. This keeps an unrelated file from being
    * overwritten.
    */
   read(): Uint8Array | undefined {
-    if (!existsSync(this.path)) return undefined;
+    if (!pathExists(this.path)) return undefined;
     if (statSync(this.path).size > MAX_LENGTH) {
       throw new EnclaveError("Unseal", `${this.path} does not contain a sealed key: specify another file`);
     }

@@ -15,15 +15,16 @@ export function fileDestination(directory: string): ArchiveDestination {
       try {
         await access(join(directory, path));
         return true;
-      } catch {
-        return false;
+      } catch (cause) {
+        if (isMissing(cause)) return false;
+        throw failed(join(directory, path), "read", cause);
       }
     },
     read: async (path) => {
       try {
         return new Uint8Array(await readFile(join(directory, path)));
       } catch (cause) {
-        if (cause instanceof Error && "code" in cause && cause.code === "ENOENT") return undefined;
+        if (isMissing(cause)) return undefined;
         throw failed(join(directory, path), "read", cause);
       }
     },
@@ -42,6 +43,10 @@ export async function writeDestinationFile(
   } catch (cause) {
     throw failed(path, "written", cause);
   }
+}
+
+function isMissing(error: unknown): boolean {
+  return error instanceof Error && "code" in error && error.code === "ENOENT";
 }
 
 function failed(path: string, what: string, cause: unknown): LedgerSyncError<"distribution"> {

@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { type Clock, pause, systemClock } from "@mobilecoin-ts/runtime";
-import { FileLock } from "@mobilecoin-ts/runtime/files";
+import { FileLock, pathExists } from "@mobilecoin-ts/runtime/files";
 import { WalletServiceError } from "../model/error.ts";
 
 /** How often a standby checks whether the service that holds the directory has exited, in milliseconds. */
@@ -19,7 +19,7 @@ export function databaseFileOf(storeDirectory: string): string {
 
 /** Returns whether a service's directory contains a store. */
 export function hasStore(directory: string): boolean {
-  return existsSync(storeDirectoryOf(directory));
+  return pathExists(storeDirectoryOf(directory));
 }
 
 /**

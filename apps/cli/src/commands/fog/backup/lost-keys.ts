@@ -2,12 +2,13 @@
  * Ingest rewrites a state file at every failover, and a rotation adds one or replaces an unpublished key. Ingress keys are
  * therefore compared by their public keys, and not by their files' names or contents.
  */
-import { existsSync } from "node:fs";
+
 import { join, posix } from "node:path";
 import { DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { readSealRoot } from "@mobilecoin-ts/enclave/internal";
 import { decodeStateFile } from "@mobilecoin-ts/fog-ingest/internal";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import type { SiteFiles } from "../site/site-files.ts";
 import type { Entries } from "./archive.ts";
 import { nameEntry } from "./entry-paths.ts";
@@ -40,7 +41,7 @@ export function findLostKeys(earlier: Entries, current: Entries, files: SiteFile
   }
 
   // An archive that was created with tar may have the last copy of the root key.
-  if (earlier.has(toName(files.rootKey)) && !existsSync(files.rootKey)) lost.push(toName(files.rootKey));
+  if (earlier.has(toName(files.rootKey)) && !pathExists(files.rootKey)) lost.push(toName(files.rootKey));
   return lost;
 }
 

@@ -1,8 +1,10 @@
 /** Reads a fixed list of a host's files while it runs. Links are followed, so that a backup has contents and no links. */
-import { existsSync, readdirSync, readFileSync, realpathSync, type Stats, statSync } from "node:fs";
+
+import { readdirSync, readFileSync, realpathSync, type Stats, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { CliError } from "../../../core/cli-error.ts";
 import { parseConfig, type SiteConfig } from "../site/site-config.ts";
 import type { SiteFiles } from "../site/site-files.ts";
@@ -20,7 +22,7 @@ export const PARTIAL_FILE = /\.part$/;
 const MANIFEST_FILE = /\.(manifest|manifest\.sgx|sig|template)$/;
 
 const DISK: FileSource = {
-  list: (directory) => (existsSync(directory) ? readdirSync(directory) : []),
+  list: (directory) => (pathExists(directory) ? readdirSync(directory) : []),
   readText: (file) => readFileSync(file, "utf8"),
 };
 

@@ -15,7 +15,7 @@ import {
   statSync,
 } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { syncDirectory, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, syncDirectory, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { z } from "zod";
 import { CliError } from "../../../core/cli-error.ts";
 import { readSourceLock } from "../../enclave/lock-files.ts";
@@ -59,14 +59,14 @@ export async function restoreHost(file: string, directory: string): Promise<stri
     else if (entry.bytes)
       notes.push(`Warning: did not restore ${path}, because fog.toml does not name it as an outside file.`);
   }
-  const isRestored = existsSync(files.config);
+  const isRestored = pathExists(files.config);
   checkDestination(plan, files);
 
   const accounts = new Accounts();
   const order = [...plan.keys()].filter((path) => path !== files.config).sort();
   for (const path of isRestored ? [] : [...order, files.config]) {
     const entry = plan.get(path)!;
-    if (!existsSync(path)) await create(path, entry, accounts);
+    if (!pathExists(path)) await create(path, entry, accounts);
     else if (isWithin(files.directory, path)) setAttributes(path, entry, accounts);
   }
 
@@ -96,7 +96,7 @@ export async function restoreHost(file: string, directory: string): Promise<stri
 
 /** Checks that a restore would replace nothing, and would not mix two hosts. @throws CliError */
 function checkDestination(plan: Plan, files: SiteFiles): void {
-  const isHost = existsSync(files.config);
+  const isHost = pathExists(files.config);
   const conflicts = [...plan]
     .filter(([path, { bytes }]) => {
       const own = lstatSync(path, { throwIfNoEntry: false });
@@ -143,7 +143,7 @@ async function create(path: string, entry: Entry, accounts: Accounts): Promise<v
 
 function listMissingParents(path: string): string[] {
   const parent = dirname(path);
-  return existsSync(parent) ? [] : [...listMissingParents(parent), parent];
+  return pathExists(parent) ? [] : [...listMissingParents(parent), parent];
 }
 
 function setAttributes(path: string, { bytes, mode, user, group }: Entry, accounts: Accounts): void {

@@ -1,5 +1,5 @@
-import { existsSync } from "node:fs";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { CliError } from "../../../core/cli-error.ts";
 import { readRootCertificate } from "../../../files/fog-authority.ts";
 import type { SiteFiles } from "../site/site-files.ts";
@@ -29,8 +29,8 @@ export function planAuthority(files: SiteFiles, options: AuthorityOptions, mayCr
       advice: "omit the option, because init never replaces a key",
     });
   }
-  if (existsSync(files.reportChain)) {
-    if (existsSync(files.reportKey)) return [[files.rootCertificate, `${root}`]];
+  if (pathExists(files.reportChain)) {
+    if (pathExists(files.reportKey)) return [[files.rootCertificate, `${root}`]];
     throw new CliError(`${files.reportKey} is missing`, {
       advice: "restore it from a backup, or run mobilecoin fog renew",
     });
@@ -53,7 +53,7 @@ export function planAuthority(files: SiteFiles, options: AuthorityOptions, mayCr
       },
     );
   }
-  const rootKey = existsSync(files.rootKey) ? readKey(files.rootKey) : createKey("root");
+  const rootKey = pathExists(files.rootKey) ? readKey(files.rootKey) : createKey("root");
   const created = issueRoot(rootKey);
   return [
     [files.rootKey, formatKey(rootKey)],
@@ -92,5 +92,5 @@ function findRoot(files: SiteFiles, { rootCertificate, rootKey, reportChain, rep
 }
 
 function findExisting(file: string): string | undefined {
-  return existsSync(file) ? file : undefined;
+  return pathExists(file) ? file : undefined;
 }

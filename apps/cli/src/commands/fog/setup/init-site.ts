@@ -4,13 +4,13 @@
  */
 
 import { randomBytes } from "node:crypto";
-import { existsSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { HostRegistry } from "@mobilecoin-ts/fog-site/internal";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { formatNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../../core/cli-error.ts";
 import type { DirectoryOptions } from "../directory-option.ts";
@@ -45,7 +45,7 @@ const JOIN_ADVICE = "add this host to that Fog with mobilecoin fog join";
 export async function initSite(flags: InitOptions): Promise<SetupResult> {
   const options = { ...flags, database: readDatabaseOption(flags) };
   const files = listSiteFiles(options.dir);
-  const outcome = await (existsSync(files.config) ? checkSite : createSite)(options, files).catch(
+  const outcome = await (pathExists(files.config) ? checkSite : createSite)(options, files).catch(
     (error: unknown) => rejectFlag(error, options),
   );
   rmSync(files.unfinishedInit, { force: true });
@@ -80,7 +80,7 @@ async function createSite(options: InitOptions, files: SiteFiles): Promise<strin
   const { network, archives } = await findNetwork(options);
   checkIdentity(files, options.url, network);
   const isChanged =
-    existsSync(files.network) && compareNetwork(network, nameFile(files, files.network), files);
+    pathExists(files.network) && compareNetwork(network, nameFile(files, files.network), files);
   const isPreset = PRESETS.has(options.network);
   const config = {
     ...shortenPaths(options, files),
@@ -131,8 +131,8 @@ async function createSite(options: InitOptions, files: SiteFiles): Promise<strin
 
 /** Returns whether a directory has never run, and was not restored from a backup or written by `join`. */
 function isNewDirectory(files: SiteFiles): boolean {
-  if ([files.ledger, files.database, files.wallets].some(existsSync)) return false;
-  return existsSync(files.unfinishedInit) || ![files.token, files.keys, files.reportChain].some(existsSync);
+  if ([files.ledger, files.database, files.wallets].some(pathExists)) return false;
+  return pathExists(files.unfinishedInit) || ![files.token, files.keys, files.reportChain].some(pathExists);
 }
 
 /** Returns whether this is a new Fog. @throws CliError if the database has keys that this `init` cannot continue */

@@ -1,6 +1,6 @@
-import { existsSync } from "node:fs";
 import { HostRegistry } from "@mobilecoin-ts/fog-site/internal";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { parseNetwork } from "@mobilecoin-ts/sdk/internal/network";
 import { CliError } from "../../../core/cli-error.ts";
 import type { DirectoryOptions } from "../directory-option.ts";
@@ -29,15 +29,15 @@ export async function joinSite(flags: JoinOptions): Promise<SetupResult> {
   const options = { ...flags, database: findDatabase(flags) };
   const files = listSiteFiles(options.dir);
   const token = findToken(options);
-  const isOtherFog = existsSync(files.token)
+  const isOtherFog = pathExists(files.token)
     ? readToken(files.token) !== token
-    : listSharedFiles(files).some((path) => existsSync(path));
-  if (isOtherFog || existsSync(files.unfinishedInit))
+    : listSharedFiles(files).some((path) => pathExists(path));
+  if (isOtherFog || pathExists(files.unfinishedInit))
     throw new CliError(`${files.directory} belongs to another Fog`, {
       advice: "choose a new directory with --dir",
     });
 
-  const outcome = await (existsSync(files.config)
+  const outcome = await (pathExists(files.config)
     ? checkHost(options)
     : createHost(options, files, token)
   ).catch((error: unknown) => rejectFlag(error, options));

@@ -1,5 +1,4 @@
-import { existsSync } from "node:fs";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { findExpiry } from "@mobilecoin-ts/service";
 import { CliError } from "../../../core/cli-error.ts";
 import { readRootCertificate } from "../../../files/fog-authority.ts";
@@ -21,11 +20,11 @@ export interface RenewOptions extends DirectoryOptions {
  */
 export function renewCertificate({ dir, rootKey }: RenewOptions): string {
   const files = listSiteFiles(dir);
-  if (!existsSync(files.rootCertificate))
+  if (!pathExists(files.rootCertificate))
     throw new CliError(`${files.rootCertificate} not found`, {
       advice: "pass a Fog host's directory with --dir",
     });
-  const key = existsSync(files.reportKey) ? readKey(files.reportKey) : createKey("report");
+  const key = pathExists(files.reportKey) ? readKey(files.reportKey) : createKey("report");
   const chain = issueReportChain(
     readRootCertificate(files.rootCertificate),
     readRootKey(files, rootKey),

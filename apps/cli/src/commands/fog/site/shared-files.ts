@@ -1,11 +1,10 @@
-import { existsSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 import { parseCertificate } from "@mobilecoin-ts/attestation";
 import { DEVELOPMENT_CERTIFICATE_FILE, DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { parseReportSigner, SigningFilesError } from "@mobilecoin-ts/fog-report";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { findExpiry } from "@mobilecoin-ts/service";
 import { readAuthoritySpki } from "../../../files/fog-authority.ts";
 import type { SiteFiles } from "./site-files.ts";
@@ -41,7 +40,7 @@ export function nameFile({ directory }: SiteFiles, path: string): string {
 export function exchangeFiles(files: SiteFiles, others: readonly SharedFiles[]): Record<string, string> {
   const own = Object.fromEntries(
     listSharedFiles(files)
-      .filter((path) => existsSync(path))
+      .filter((path) => pathExists(path))
       .map((path) => [nameFile(files, path), readTextFile(path)]),
   );
   const chain = nameFile(files, files.reportChain);

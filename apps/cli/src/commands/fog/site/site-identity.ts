@@ -1,10 +1,9 @@
 /** Users' addresses and wallets depend on a Fog's URL, root and chain, so none of them may change once it has a key. */
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { readJson, struct, text } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../../core/cli-error.ts";
 import { describeFog } from "../../../files/trust-files.ts";
@@ -29,7 +28,7 @@ const ADVICE = "restore the previous value, or create another Fog with its own d
 
 /** Checks the permanent settings against the recorded ones. @throws SettingError; CliError; DocumentError */
 export function checkIdentity(files: SiteFiles, url: string, network: Network): void {
-  if (existsSync(files.firstStart)) return;
+  if (pathExists(files.firstStart)) return;
   const recorded = readIdentity(files);
   if (recorded === undefined) return;
   const { chainId, root, developmentRoot } = describeIdentity(files, url, network);
@@ -66,7 +65,7 @@ function describeReset({ identity }: SiteFiles): string {
 }
 
 function readIdentity({ identity }: SiteFiles): Identity | undefined {
-  return existsSync(identity) ? readJson(readTextFile(identity), IDENTITY, { name: identity }) : undefined;
+  return pathExists(identity) ? readJson(readTextFile(identity), IDENTITY, { name: identity }) : undefined;
 }
 
 function describeIdentity({ rootCertificate }: SiteFiles, url: string, network: Network): Identity {
@@ -74,7 +73,7 @@ function describeIdentity({ rootCertificate }: SiteFiles, url: string, network: 
   return {
     url,
     chainId: network.chainId,
-    root: existsSync(rootCertificate) ? hash(describeFog(url, rootCertificate).authoritySpki) : "",
+    root: pathExists(rootCertificate) ? hash(describeFog(url, rootCertificate).authoritySpki) : "",
     developmentRoot: network.developmentRoot === undefined ? "" : hash(network.developmentRoot),
   };
 }

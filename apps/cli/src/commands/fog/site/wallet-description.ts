@@ -1,8 +1,7 @@
-import { existsSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import type { FogProgram } from "@mobilecoin-ts/fog-site/internal/planning";
-import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk/internal/network";
 import { ServiceUri } from "@mobilecoin-ts/wire";
@@ -26,7 +25,7 @@ export async function updateWalletDescription(site: SiteSettings): Promise<boole
   // A gateway relays only to the network's own Fog.
   const { gateway: _, ...network } = loadNetwork(site.network, files.directory);
   recordIdentity(files, url, network);
-  const earlier = existsSync(files.wallets) ? loadNetwork(files.wallets, files.directory) : undefined;
+  const earlier = pathExists(files.wallets) ? loadNetwork(files.wallets, files.directory) : undefined;
   const addEnclave = async (program: FogProgram, trusted: Network["trust"]["fogView"] = []) => {
     const mrEnclave = hexToBytes(await identifyEnclave(site, program));
     const isListed = trusted.some(

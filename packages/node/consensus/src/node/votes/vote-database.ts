@@ -1,7 +1,8 @@
-import { existsSync, mkdirSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync, type SQLOutputValue, type StatementSync } from "node:sqlite";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import type { SlotVotes, VoteDisk } from "@mobilecoin-ts/scp/internal";
 import type { ConsensusValue } from "../../messages/index.ts";
 import { NodeError } from "../error.ts";
@@ -75,7 +76,7 @@ export class VoteDatabase implements VoteDisk<ConsensusValue, CandidateBlock>, D
     try {
       // The blocks in it are private until they are externalized.
       if (create) mkdirSync(directory, { recursive: true, mode: 0o700 });
-      database = new DatabaseSync(create || existsSync(path) ? path : ":memory:");
+      database = new DatabaseSync(create || pathExists(path) ? path : ":memory:");
       database.exec(SETTINGS);
       const version = database.prepare("PRAGMA user_version").get()?.user_version;
       if (version === 0) database.exec(SCHEMA);

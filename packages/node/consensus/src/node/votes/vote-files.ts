@@ -1,7 +1,7 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { syncDirectory, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
+import { pathExists, syncDirectory, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 
 export const DATABASE_FILE = "votes.sqlite";
 
@@ -26,7 +26,7 @@ const locateVotes = (sealedKeyPath: string): string => `${sealedKeyPath}.votes`;
 
 /** Returns whether a node has run with this sealed key file. An enclave upgrade replaces that file, but not the votes. */
 export function hasStartedBefore(sealedKeyPath: string): boolean {
-  return existsSync(sealedKeyPath) || existsSync(locateVotes(sealedKeyPath));
+  return pathExists(sealedKeyPath) || pathExists(locateVotes(sealedKeyPath));
 }
 
 /** The files that accompany a node's vote database: its mark and any waiver. Methods throw the system's errors. */
@@ -45,16 +45,16 @@ export class VoteFiles {
 
   /** Whether the node has ever voted on this chain. The mark is outside the directory, so that it can outlive the votes. */
   get isMarked(): boolean {
-    return existsSync(this.#mark);
+    return pathExists(this.#mark);
   }
 
   get hasDatabase(): boolean {
-    return existsSync(join(this.directory, DATABASE_FILE));
+    return pathExists(join(this.directory, DATABASE_FILE));
   }
 
   /** Whether there is a waiver that the node has not taken yet. */
   get hasWaiver(): boolean {
-    return existsSync(this.#waiver);
+    return pathExists(this.#waiver);
   }
 
   /** Writes the mark durably, unless it exists. */
@@ -88,7 +88,7 @@ export class VoteFiles {
 
   /** Returns the node's decision on the latest waiver, or undefined if there is none yet. */
   readWaiverResult(): WaiverResult | undefined {
-    if (this.hasWaiver || !existsSync(this.#waiverResult)) return undefined;
+    if (this.hasWaiver || !pathExists(this.#waiverResult)) return undefined;
     const text = readFileSync(this.#waiverResult, "utf8").trim();
     const [first, ...silentPeers] = text.split(" ");
     return first === APPLIED ? { objection: undefined, silentPeers } : { objection: text };

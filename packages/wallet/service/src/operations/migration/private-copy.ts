@@ -1,6 +1,7 @@
-import { chmodSync, constants, copyFileSync, existsSync, mkdtempSync, rmSync } from "node:fs";
+import { chmodSync, constants, copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 
 /**
  * A temporary directory for copies of database files. Only the current user can read the directory, and it is deleted
@@ -11,7 +12,7 @@ export class PrivateCopy implements Disposable {
 
   /** Copies a file if it exists. The copy is writable even if the original is not. */
   add(source: string, name: string): void {
-    if (!existsSync(source)) return;
+    if (!pathExists(source)) return;
     const path = join(this.directory, name);
     copyFileSync(source, path, constants.COPYFILE_FICLONE);
     chmodSync(path, 0o600);

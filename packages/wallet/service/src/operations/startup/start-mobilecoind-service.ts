@@ -1,6 +1,7 @@
-import { existsSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { type ListenAddress, type Logger, type MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { EngineLock } from "../../api/mobilecoind/engine-lock.ts";
@@ -112,7 +113,7 @@ export async function startMobilecoindService(
  * been migrated.
  */
 function readUnmigratedDatabase(directory: string, passphrase: string) {
-  if (!existsSync(join(directory, REFERENCE_DATABASE_FILE)) || existsSync(join(directory, MIGRATED_MARKER)))
+  if (!pathExists(join(directory, REFERENCE_DATABASE_FILE)) || pathExists(join(directory, MIGRATED_MARKER)))
     return undefined;
   return readMobilecoind(directory, hexToBytes(passphrase));
 }

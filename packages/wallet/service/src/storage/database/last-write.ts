@@ -4,13 +4,12 @@
  * whatever has been written to it since.
  */
 
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { formatJson, readJson, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
-import { writeFileAtomically } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
 import { z } from "zod";
 import type { WalletDatabase } from "./wallet-database.ts";
 
@@ -40,7 +39,7 @@ export class LastWrite {
   /** @throws DocumentError if the stored file is damaged. */
   constructor(directory: string) {
     this.#file = join(directory, "last-database-write.json");
-    if (existsSync(this.#file)) this.position = readJson(readTextFile(this.#file), POSITION);
+    if (pathExists(this.#file)) this.position = readJson(readTextFile(this.#file), POSITION);
   }
 
   /**

@@ -4,10 +4,10 @@
  * starting with an empty wallet.
  */
 import { createHash } from "node:crypto";
-import { existsSync, rmSync, statSync } from "node:fs";
+import { rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { equalBytes } from "@mobilecoin-ts/crypto";
-import { syncDirectory } from "@mobilecoin-ts/runtime/files";
+import { pathExists, syncDirectory } from "@mobilecoin-ts/runtime/files";
 import { renameWithRetry } from "@mobilecoin-ts/runtime/internal/rename";
 import { lmdbStore, readLmdbStore, type StoredRecord } from "@mobilecoin-ts/sdk/files";
 import type { Logger } from "@mobilecoin-ts/service";
@@ -99,7 +99,7 @@ export async function* rejectRetiredStore(records: AsyncIterable<StoredRecord>):
 
 /** Reads a record from the LMDB file of a store directory, without creating that file. */
 export async function readLmdbRecord(directory: string, name: string): Promise<Uint8Array | undefined> {
-  if (!existsSync(join(directory, LMDB_FILE))) return undefined;
+  if (!pathExists(join(directory, LMDB_FILE))) return undefined;
   const store = lmdbStore(directory);
   return store.get(name).finally(() => store.close());
 }

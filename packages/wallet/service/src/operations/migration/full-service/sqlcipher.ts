@@ -1,5 +1,6 @@
 import { createDecipheriv, createHmac, pbkdf2Sync, timingSafeEqual } from "node:crypto";
-import { closeSync, existsSync, openSync, readSync, writeSync } from "node:fs";
+import { closeSync, openSync, readSync, writeSync } from "node:fs";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { WalletServiceError } from "../../../model/error.ts";
 
 /** SQLCipher 4's default encryption parameters, which full-service uses. */
@@ -81,7 +82,7 @@ class PageCipher {
 /** Returns the pages of a write-ahead log by page number, up to the last committed transaction. */
 function committedPages(path: string, pages: PageCipher): ReadonlyMap<number, Buffer> {
   const committed = new Map<number, Buffer>();
-  if (!existsSync(path)) return committed;
+  if (!pathExists(path)) return committed;
   const header = readAt(path, 0, LOG_HEADER_LENGTH);
   const pending = new Map<number, Buffer>();
   const frameLength = FRAME_HEADER_LENGTH + PAGE_SIZE;
