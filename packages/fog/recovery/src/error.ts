@@ -15,7 +15,7 @@ export type RecoveryErrorCode =
   | "IngestedBlockSchemaViolation"
   /** A stored value is malformed. */
   | "Decode"
-  /** The schema is incomplete or newer than this software supports, or the role cannot use a table that it needs. */
+  /** The schema is incomplete, the database has an unsupported version, or the role cannot use a table that it needs. */
   | "Schema";
 
 export class RecoveryError extends CodedError<RecoveryErrorCode> {
