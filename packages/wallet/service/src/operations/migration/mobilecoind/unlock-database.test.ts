@@ -62,6 +62,7 @@ function read(changes: Changes) {
 test.for<[string, Changes]>([
   ["an encrypted database of 8.0", {}],
   ["an unencrypted database of 8.0", PLAIN],
+  ["an encrypted database without a version record", { format: undefined }],
   ["an unencrypted database of 7.0", { ...PLAIN, format: 20200805n }],
 ])("reads %s", ([, changes]) => {
   expect(read(changes)).toMatchObject([{ numSubaddresses: 10n }]);
@@ -72,6 +73,12 @@ test.for<[string, Changes, string, string]>([
   ["a missing password", { password: undefined }, "WrongPassphrase", "UnlockDb"],
   ["a missing salt", { salt: undefined }, "SourceDamaged", "salt"],
   ["a short salt", { salt: SALT.subarray(1) }, "SourceDamaged", "salt"],
+  [
+    "a short salt without a version record",
+    { salt: SALT.subarray(1), format: undefined },
+    "SourceDamaged",
+    "salt",
+  ],
   ["a truncated marker", { marker: ENCRYPTED.marker.subarray(0, 28) }, "SourceDamaged", "truncated"],
   ["another record version", { marker: ENCRYPTED.marker.with(0, 2) }, "SourceDamaged", "got 2"],
   ["an altered monitor", { monitor: ENCRYPTED.monitor.with(1, 0) }, "SourceDamaged", "monitor"],
