@@ -14,6 +14,8 @@ export type NodeErrorCode =
   | "Enclave"
   /** A peer did not respond or sent an invalid response. */
   | "Peer"
+  /** A peer rejected a consensus message as invalid. */
+  | "MessageRejected"
   /** The node's configuration is invalid. */
   | "Configuration"
   /** The node is at capacity. The request can be retried later. */

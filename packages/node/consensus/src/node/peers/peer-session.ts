@@ -29,6 +29,9 @@ const MAX_LANES = 4;
 /** The number of sessions that all peers together can open with a node. An enclave evicts those beyond 64. */
 const MAX_INBOUND_SESSIONS = 60;
 
+/** The errors after which a session remains usable, because nothing was encrypted in it. */
+const HARMLESS_ERRORS: readonly NodeError["code"][] = ["NotInCache", "MessageRejected"];
+
 /** Returns the number of lanes per peer that fits in the peers' enclaves if every node has `peerCount` peers. */
 export function countLanes(peerCount: number): number {
   return Math.max(1, Math.min(MAX_LANES, Math.floor(MAX_INBOUND_SESSIONS / peerCount)));
@@ -97,7 +100,8 @@ export class PeerSession {
   }
 
   /**
-   * Calls the peer over an attested connection. A failed call closes the session, so the next call opens a new one.
+   * Calls the peer over an attested connection. A failed call closes the session, so the next call opens a new one, unless
+   * its error is one of `HARMLESS_ERRORS`.
    *
    * @param bytes The approximate combined size of the request and response. Larger calls get a longer timeout.
    * @param lane The session to use, which must be less than `laneCount`.
@@ -109,7 +113,7 @@ export class PeerSession {
   ): Promise<T> {
     if (this.isBlocked) throw new NodeError("Peer", "the peer is blocked");
     return this.#lanes[lane]!.use((channelId) => this.#timed(bytes, (options) => call(channelId, options)), {
-      outlives: (error) => error instanceof NodeError && error.code === "NotInCache",
+      outlives: (error) => error instanceof NodeError && HARMLESS_ERRORS.includes(error.code),
     });
   }
 

@@ -86,6 +86,16 @@ describe("consensus messages", () => {
     expect(remote.ended).toEqual([1, 2, 3]);
   });
 
+  test("are not retried if the peer rejects them as invalid, and the session continues", async () => {
+    const invalid = new ConnectError("send_consensus_msg: InvalidConsensusMsgIssuer", Code.InvalidArgument);
+    remote.api.sendConsensusMsg.mockImplementationOnce(() => Promise.reject(invalid));
+    remote.peer.relay({ issuer: "c", about: "c 1", payload: () => one });
+    remote.peer.send("a 1", two);
+    expect(await clock.skipPauses(arrived(two))).toEqual([]);
+    expect(remote.api.sendConsensusMsg).toHaveBeenCalledTimes(2);
+    expect(remote.sessions).toBe(1);
+  });
+
   test("do not wait for the response to a large one, unless a megabyte is in flight", async () => {
     const held = Promise.withResolvers<void>();
     remote.api.sendConsensusMsg.mockImplementation(() => held.promise.then(() => ({})));

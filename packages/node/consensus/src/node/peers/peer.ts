@@ -1,4 +1,4 @@
-import { type Client, createClient, type Transport } from "@connectrpc/connect";
+import { type Client, Code, ConnectError, createClient, type Transport } from "@connectrpc/connect";
 import type { Block } from "@mobilecoin-ts/ledger";
 import { type BlockSource, grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
 import { type Clock, LruMap } from "@mobilecoin-ts/runtime";
@@ -8,6 +8,7 @@ import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
 import { ConsensusMsgResult, ConsensusPeerAPI } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
 import type { ConsensusMessage } from "../../messages/index.ts";
 import type { ConsensusEnclave } from "../consensus-enclave.ts";
+import { NodeError } from "../error.ts";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
 import { KNOWN_PEER_HEADER } from "../survey/voting-report.ts";
@@ -72,6 +73,11 @@ interface QueuedMessage {
   readonly queuedAt: number;
   /** The issuer of a relayed message, or undefined for this node's own messages. */
   readonly issuer: string | undefined;
+}
+
+/** Returns whether the peer rejected a message's contents. Retrying would only delay the messages that follow it. */
+function isRejectedMessage(error: unknown): boolean {
+  return error instanceof NodeError && error.code === "MessageRejected";
 }
 
 /** An outbound peer: an attested connection with send queues for messages and transactions (04 section 2.8). */
@@ -205,7 +211,7 @@ export class Peer {
   async #sendByCall({ payload, queuedAt, issuer }: QueuedMessage): Promise<void> {
     const { clock, jitter } = this.#options;
     const signal = this.#stopping.signal;
-    const failure = await attemptToSend({ clock, jitter, signal, queuedAt }, () =>
+    const failure = await attemptToSend({ clock, jitter, signal, queuedAt, isFinal: isRejectedMessage }, () =>
       this.#send(payload, issuer),
     );
     if (failure === undefined) return;
@@ -239,7 +245,14 @@ export class Peer {
               this.#relays.learn(issuer, headers.has(KNOWN_MESSAGE_HEADER)),
           };
     await this.#session.call(payload.length, async (_channelId, options) => {
-      const { result } = await this.#api.sendConsensusMsg(request, { ...options, ...headerOptions });
+      const { result } = await this.#api
+        .sendConsensusMsg(request, { ...options, ...headerOptions })
+        .catch((cause: unknown) => {
+          if (!(cause instanceof ConnectError) || cause.code !== Code.InvalidArgument) throw cause;
+          throw new NodeError("MessageRejected", `the peer rejected the message: ${cause.rawMessage}`, {
+            cause,
+          });
+        });
       this.#recordRejection(result === ConsensusMsgResult.UnknownPeer);
     });
   }

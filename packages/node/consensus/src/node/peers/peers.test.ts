@@ -31,6 +31,7 @@ function connect(addresses: Readonly<Record<string, string>>): void {
     quorum: { record },
     network: { observeHeight },
     forkCheck: { poll: async () => {} },
+    signerCheck: { hasUnknownKey: ({ responderId }) => responderId === "strange.test:8443" },
     onMessage,
   });
 }
@@ -81,6 +82,12 @@ describe("broadcasting", () => {
     expect(recipients("relay", message, c.responderId)).toBe("d");
     expect(recipients("relay", message, d.responderId)).toBe("");
     expect(recipients("send", nomination(testNode("a"), 1n), "a.test:8443")).toBe("bcd");
+  });
+
+  test("does not relay a message whose issuer has an unexpected key", () => {
+    connect({ b: "", c: "" });
+    const message = nomination(testNode("strange"), 1n);
+    expect(receivers("relay", () => peers.broadcast(message, b.responderId))).toBe("");
   });
 
   test("does not relay a message after a later one from the same issuer for the same slot", () => {

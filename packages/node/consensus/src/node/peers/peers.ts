@@ -8,6 +8,7 @@ import {
   encodeConsensusMessage,
 } from "../../messages/index.ts";
 import { NodeError } from "../error.ts";
+import type { SignerCheck } from "../worker/signer-check.ts";
 import type { Peer } from "./peer.ts";
 import type { OnTxs, PeerNetwork } from "./peer-network.ts";
 import { PeerPoller, type PeerPollerOptions } from "./peer-poller.ts";
@@ -20,6 +21,7 @@ const REMEMBERED_ISSUERS = 200;
 
 export interface PeersOptions extends Omit<PeerPollerOptions, "onHeight"> {
   readonly localNode: NodeId;
+  readonly signerCheck: Pick<SignerCheck, "hasUnknownKey">;
 }
 
 /**
@@ -99,6 +101,8 @@ export class Peers implements PeerNetwork {
     if (!this.#seenMessages.add(bytesToHex(message.signature))) return;
     const { sender, slotIndex, topic } = message.message;
     const isOwn = compareBytes(sender.publicKey, this.#options.localNode.publicKey) === 0;
+    // Anyone can sign under a member's responder id with another key. Peers ignore or reject such a message.
+    if (!isOwn && this.#options.signerCheck.hasUnknownKey(sender)) return;
     const issuer = nodeKey(sender);
     const about = identifySubject(message);
     if (isOwn) {

@@ -53,6 +53,7 @@ export function joinConsensus(
     quorum,
     network,
     forkCheck,
+    signerCheck,
     onMessage,
   });
   started.defer(() => peers.close());
