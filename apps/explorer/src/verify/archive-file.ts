@@ -7,6 +7,8 @@ import {
   LedgerError,
 } from "@mobilecoin-ts/ledger";
 import { f, message, WireError } from "@mobilecoin-ts/wire";
+import { ArchiveBlockSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
+import { checkFieldCount, ORIGIN_LIMIT } from "@mobilecoin-ts/wire/limits";
 import { fieldName } from "./field-names.ts";
 import type { FileCheck, WrongField } from "./report.ts";
 
@@ -31,6 +33,7 @@ export interface ReadFile {
 export function readArchiveBlock(bytes: Uint8Array): ReadFile {
   const check = { subject: "file", compared: [], byteLength: bytes.length } as const;
   try {
+    checkFieldCount(ArchiveBlockSchema, bytes, ORIGIN_LIMIT);
     const { data } = archiveBlockCodec.decode(bytes, { form: "wire" });
     if (data === undefined) {
       return { data, check: { ...check, outcome: "false", reason: "missing" }, wrongField: undefined };

@@ -1,4 +1,4 @@
-import { Code, ConnectError, createClient } from "@connectrpc/connect";
+import { type Client, Code, ConnectError, createClient } from "@connectrpc/connect";
 import { type Block, blockDataFromApi, blockFromApi, LedgerError } from "@mobilecoin-ts/ledger";
 import { type GrpcTransport, type GrpcTransportOptions, grpcTransport } from "@mobilecoin-ts/service";
 import {
@@ -16,6 +16,7 @@ import {
   type TxOutWithProof,
 } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
+import { ORIGIN_LIMIT } from "@mobilecoin-ts/wire/limits";
 import type {
   BlockProvider,
   BlockTimestamp,
@@ -32,16 +33,22 @@ export type MobilecoindBlocksOptions = Pick<GrpcTransportOptions, "timeoutMs">;
 
 /** Returns a provider that fetches blocks from mobilecoind (`mobilecoind://…`). @throws ServiceError `CaBundle` */
 export function mobilecoindBlocks(uri: ServiceUri, options: MobilecoindBlocksOptions = {}): BlockProvider {
-  return new MobilecoindBlocks(grpcTransport(uri, options));
+  return new MobilecoindBlocks(
+    grpcTransport(uri, options),
+    grpcTransport(uri, { ...options, maxResponseBytes: ORIGIN_LIMIT.maxBytes }),
+  );
 }
 
 class MobilecoindBlocks implements BlockProvider {
-  readonly #transport: GrpcTransport;
-  readonly #client;
+  readonly #transports: readonly GrpcTransport[];
+  readonly #client: Client<typeof MobilecoindAPI>;
+  /** The client for an origin block that is larger than any other block can be. It connects only if there is one. */
+  readonly #originClient: Client<typeof MobilecoindAPI>;
 
-  constructor(transport: GrpcTransport) {
-    this.#transport = transport;
+  constructor(transport: GrpcTransport, originTransport: GrpcTransport) {
+    this.#transports = [transport, originTransport];
     this.#client = createClient(MobilecoindAPI, transport);
+    this.#originClient = createClient(MobilecoindAPI, originTransport);
   }
 
   blockCount(): Promise<bigint> {
@@ -49,20 +56,51 @@ class MobilecoindBlocks implements BlockProvider {
   }
 
   latestBlock(): Promise<Block> {
-    return answered(async () => blockFromApi((await this.#client.getLatestBlock({})).block));
+    return answered(async () => {
+      const { block } = await this.#client.getLatestBlock({}).catch(async (error: unknown) => {
+        if (!isTooLarge(error) || (await this.#client.getLedgerInfo({})).blockCount !== 1n) throw error;
+        return this.#originClient.getLatestBlock({});
+      });
+      return blockFromApi(block);
+    });
   }
 
   blocks(indices: readonly bigint[]): Promise<ProvidedBlocks> {
-    return answered(async () => {
-      const { results, latestBlock } = await this.#client.getBlocksData({ blocks: [...indices] });
+    return answered(() => this.#readBlocks(indices, this.#client));
+  }
+
+  /** Reads blocks, and splits the request for as long as their total size exceeds the limit of a response. */
+  async #readBlocks(
+    indices: readonly bigint[],
+    client: Client<typeof MobilecoindAPI>,
+  ): Promise<ProvidedBlocks> {
+    try {
+      const { results, latestBlock } = await client.getBlocksData({ blocks: [...indices] });
       requireCount(results, indices.length);
       return { latestBlock: blockFromApi(latestBlock, "latest_block"), blocks: results.map(providedBlock) };
-    });
+    } catch (error) {
+      if (!isTooLarge(error) || client === this.#originClient) throw error;
+      if (indices.length === 1 && indices[0] === 0n) return this.#readBlocks(indices, this.#originClient);
+      if (indices.length <= 1) throw error;
+    }
+    const first = await this.#readBlocks(indices.slice(0, indices.length >> 1), client);
+    const second = await this.#readBlocks(indices.slice(indices.length >> 1), client);
+    // The ledger may have grown in between, so report the header that does not promise a block that was missing.
+    const isComplete = first.blocks.every((block) => block !== undefined);
+    return {
+      latestBlock: (isComplete ? second : first).latestBlock,
+      blocks: [...first.blocks, ...second.blocks],
+    };
   }
 
   timestamp(blockIndex: BlockIndex): Promise<BlockTimestamp> {
     return answered(async () => {
-      const { timestampResultCode, timestamp } = await this.#client.getBlock({ block: blockIndex });
+      const { timestampResultCode, timestamp } = await this.#client
+        .getBlock({ block: blockIndex })
+        .catch((error: unknown) => {
+          if (!isTooLarge(error) || blockIndex !== 0n) throw error;
+          return this.#originClient.getBlock({ block: blockIndex });
+        });
       return blockTimestamp(timestampResultCode, timestamp);
     });
   }
@@ -94,12 +132,16 @@ class MobilecoindBlocks implements BlockProvider {
   }
 
   async close(): Promise<void> {
-    this.#transport.close();
+    for (const transport of this.#transports) transport.close();
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
   }
+}
+
+function isTooLarge(error: unknown): boolean {
+  return error instanceof ConnectError && error.code === Code.ResourceExhausted;
 }
 
 function providedBlock(result: BlockDataWithTimestamp): ProvidedBlock | undefined {

@@ -1,6 +1,6 @@
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { f, message } from "@mobilecoin-ts/wire";
-import { decodeArchiveBlock } from "./archive-block.ts";
+import { checkArchiveBlockFields, decodeArchiveBlock } from "./archive-block.ts";
 import { BLOCK_ID_LENGTH } from "./block.ts";
 import type { BlockData } from "./block-data.ts";
 import { type BlockMetadata, blockMetadataCodec, isBlockMetadataSignatureValid } from "./block-metadata.ts";
@@ -46,6 +46,7 @@ export class ArchiveBlockDecoder {
     const pattern = this.#previous;
     if (pattern === undefined) return undefined;
     try {
+      checkArchiveBlockFields(file);
       const [v1, ...others] = envelopeCodec.decode(file, { form: "wire" }).v1;
       if (v1 === undefined || others.length > 0) return undefined;
       const parts = partsCodec.decode(v1, { form: "wire" });

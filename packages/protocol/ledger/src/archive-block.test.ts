@@ -7,6 +7,7 @@ import {
   encodeArchiveBlock,
   encodeArchiveBlocks,
 } from "./archive-block.ts";
+import { ArchiveBlockDecoder } from "./archive-block-decoder.ts";
 import { archiveBlockPath, mergedArchivePath } from "./archive-path.ts";
 import type { BlockData } from "./block-data.ts";
 import { LedgerError } from "./error.ts";
@@ -90,4 +91,12 @@ describe("archive paths", () => {
     expect(() => archiveBlockPath(1n << 64n)).toThrow(RangeError);
     expect(() => archiveBlockPath(-1n)).toThrow(RangeError);
   });
+});
+
+test("a file with too many fields is rejected before it is decoded", () => {
+  const emptyFields = new Uint8Array(2 ** 20).map((_, i) => (i % 2 === 0 ? 0x0a : 0));
+  const decoder = new ArchiveBlockDecoder();
+  decoder.decode(encodeArchiveBlock(second));
+  for (const decode of [decodeArchiveBlock, decodeArchiveBlocks, (file: Uint8Array) => decoder.decode(file)])
+    expect(() => decode(emptyFields)).toThrow(/has more than \d+ fields/);
 });

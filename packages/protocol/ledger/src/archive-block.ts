@@ -2,6 +2,8 @@ import { compareBytes } from "@mobilecoin-ts/crypto";
 import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import type * as Api from "@mobilecoin-ts/wire/gen/blockchain_pb";
+import { ArchiveBlockSchema, ArchiveBlocksSchema } from "@mobilecoin-ts/wire/gen/blockchain_pb";
+import { checkFieldCount, LIST_LIMIT, ORIGIN_LIMIT } from "@mobilecoin-ts/wire/limits";
 import { archiveBlockMessage, archiveBlocksMessage } from "./archive-messages.ts";
 import { type Block, blockCodec, isBlockIdValid } from "./block.ts";
 import { type BlockContents, blockContentsCodec, blockContentsHash } from "./block-contents.ts";
@@ -56,6 +58,11 @@ export function encodeArchiveBlocks(blocks: readonly BlockData[]): Uint8Array {
   return archiveBlocksCodec.encode({ blocks: blocks.map(toArchiveBlock) }, "wire");
 }
 
+/** Checks the number of fields in a single-block file, which may be an origin block. @throws WireError `Limit` */
+export function checkArchiveBlockFields(bytes: Uint8Array): void {
+  checkFieldCount(ArchiveBlockSchema, bytes, ORIGIN_LIMIT);
+}
+
 /**
  * Decodes and validates a single-block archive file (03 section 2.8.3): all lengths and keys, the id, the contents hash
  * and any signatures. The caller must check that it is the requested block.
@@ -64,6 +71,7 @@ export function encodeArchiveBlocks(blocks: readonly BlockData[]): Uint8Array {
  * `UnsupportedBlockVersion`, `InvalidSignature`, `MissingField` or `InvalidContents`.
  */
 export function decodeArchiveBlock(bytes: Uint8Array): BlockData {
+  checkArchiveBlockFields(bytes);
   return blockDataFromApi(archiveBlockMessage.decode(bytes, { form: "wire" }));
 }
 
@@ -74,6 +82,7 @@ export function decodeArchiveBlock(bytes: Uint8Array): BlockData {
  * @throws The same errors as `decodeArchiveBlock`, including `InvalidContents` if the blocks do not form a chain.
  */
 export function decodeArchiveBlocks(bytes: Uint8Array): BlockData[] {
+  checkFieldCount(ArchiveBlocksSchema, bytes, LIST_LIMIT);
   const blocks = archiveBlocksMessage.decode(bytes, { form: "wire" }).blocks.map(blockDataFromApi);
   for (const [i, { block }] of blocks.entries()) {
     const parent = blocks[i - 1];

@@ -1,4 +1,5 @@
 import { abortable } from "@mobilecoin-ts/runtime";
+import { BLOCK_LIMIT } from "@mobilecoin-ts/wire/limits";
 import { LedgerError } from "./error.ts";
 import { Throughput } from "./throughput.ts";
 
@@ -6,7 +7,6 @@ import { Throughput } from "./throughput.ts";
 const BLOCK_TAG = 0x0a;
 /** The size of a tag plus the longest length prefix. */
 const MAX_HEADER_BYTES = 6;
-export const MAX_BLOCK_FILE_BYTES: number = 32 * 1024 * 1024;
 /** The maximum number of buffered bytes. Beyond this limit, the download pauses or the oldest blocks are dropped. */
 const MAX_WAITING_BYTES = 8 * 1024 * 1024;
 /** The size at which `takeRun` stops adding blocks. */
@@ -70,7 +70,7 @@ function takeHeader(queue: ByteQueue): number | undefined {
   for (let i = 1; i < header.length; i++) {
     length += (header[i]! & 0x7f) * 2 ** (7 * (i - 1));
     if (header[i]! >= 0x80) continue;
-    if (length > MAX_BLOCK_FILE_BYTES) throw notMerged(`it contains an oversized block of ${length} bytes`);
+    if (length > BLOCK_LIMIT.maxBytes) throw notMerged(`it contains an oversized block of ${length} bytes`);
     queue.take(i + 1);
     return length;
   }

@@ -1,9 +1,10 @@
 import { abortable } from "@mobilecoin-ts/runtime";
+import { BLOCK_LIMIT, ORIGIN_LIMIT } from "@mobilecoin-ts/wire/limits";
 import { archiveFileAddress, shownAddress } from "./archive-address.ts";
 import { decodeArchiveBlock } from "./archive-block.ts";
 import { isDenied } from "./archive-fault.ts";
 import { type OpenArchiveFile, readWhole } from "./archive-http.ts";
-import { MAX_BLOCK_FILE_BYTES, MergedFile, type MergedFiles } from "./archive-merged-file.ts";
+import { MergedFile, type MergedFiles } from "./archive-merged-file.ts";
 import { archiveBlockPath, mergedArchivePath } from "./archive-path.ts";
 import { type Block, blocksEqual } from "./block.ts";
 import type { BlockData } from "./block-data.ts";
@@ -157,7 +158,8 @@ export class ArchiveReader {
     const url = archiveFileAddress(this.#archive, path);
     const parts = await this.#open(url, signal);
     if (parts === undefined) return undefined;
-    return readWhole(url, onProgress === undefined ? parts : noting(parts, onProgress), MAX_BLOCK_FILE_BYTES);
+    const { maxBytes } = path === archiveBlockPath(0n) ? ORIGIN_LIMIT : BLOCK_LIMIT;
+    return readWhole(url, onProgress === undefined ? parts : noting(parts, onProgress), maxBytes);
   }
 
   /**

@@ -11,7 +11,7 @@ import { readingLedger } from "./ledger-failure.ts";
 
 /**
  * The maximum total size of the outputs in a response. It is four times the default client limit, which leaves room for
- * clients that configure a higher limit.
+ * clients that configure a higher limit. A single block is served whatever its size, because a client cannot request less.
  */
 const MAX_ANSWER_BYTES = 16 * 1024 * 1024;
 
@@ -42,7 +42,7 @@ export function addBlockService(router: ConnectRouter, options: BlockServiceOpti
           for (const provided of (await provider.blocks(indices)).blocks) {
             if (provided === undefined) continue;
             bytes += provided.txOuts.reduce((sum, { length }) => sum + length, 0);
-            if (bytes > maxAnswerBytes) throw tooMuch(maxAnswerBytes);
+            if (bytes > maxAnswerBytes && blocks.length > 0) throw tooMuch(maxAnswerBytes);
             blocks.push(blockToApi(provided));
           }
         }

@@ -51,6 +51,16 @@ describe("blocks", () => {
     expect(outputs.map((output) => txOutFromApi(output))).toEqual(ledger.store.blockContents(3n).outputs);
   });
 
+  test("are served one at a time, however large they are", async () => {
+    const strict = createClient(
+      FogBlockAPI,
+      serving((router) => addBlockService(router, { ...options, maxAnswerBytes: 1 })),
+    );
+    const request = (endBlock: bigint) => strict.getBlocks({ ranges: [{ startBlock: 1n, endBlock }] });
+    expect((await request(2n)).blocks).toHaveLength(1);
+    await expect(request(3n)).rejects.toMatchObject({ code: Code.ResourceExhausted });
+  });
+
   test("cannot be fetched with an oversized request or the wrong chain id", async () => {
     const all = { ranges: [{ startBlock: 0n, endBlock: 5n }] };
     await expect(client.getBlocks(all)).rejects.toMatchObject({ code: Code.ResourceExhausted });

@@ -156,3 +156,34 @@ describe("CBOR", () => {
     );
   });
 });
+
+describe("the number of values in a document", () => {
+  /** Returns an indefinite-length array or string of about 1 MiB that repeats one value. */
+  function repeat(start: number, hex: string): Uint8Array {
+    const value = hexToBytes(hex);
+    const length = value.length * Math.floor(2 ** 20 / value.length);
+    return concat(Uint8Array.of(start), Buffer.alloc(length, value), Uint8Array.of(0xff));
+  }
+
+  it.each([
+    ["empty maps", 0x9f, "a0"],
+    ["empty arrays with long heads", 0x9f, "9800"],
+    ["nested arrays behind tags and numbers", 0x9f, "c082184180"],
+    ["byte strings", 0x9f, "4100"],
+    ["the chunks of a text", 0x7f, "6161"],
+  ])("is limited for %s", (_name, start, hex) => {
+    expect(() => decodeCbor(repeat(start, hex))).toThrow(/more than \d+ containers and strings/);
+  });
+
+  it("excludes the contents of strings and numbers", () => {
+    expect(decodeCbor(repeat(0x9f, `59012c${"a0".repeat(300)}`))).toHaveLength(3460);
+    expect(decodeCbor(repeat(0x9f, "1aa0a0a0a0"))).toHaveLength(209_715);
+  });
+
+  it("allows the largest message to consist of the shortest transaction hashes", () => {
+    const hash = encodeCbor(new Map([["TxHash", Array(32).fill(0)]]));
+    const count = Math.floor((MAX_CBOR_LENGTH - 2) / hash.length);
+    const bytes = concat(Uint8Array.of(0x9f), Buffer.alloc(count * hash.length, hash), Uint8Array.of(0xff));
+    expect(decodeCbor(bytes)).toHaveLength(count);
+  });
+});

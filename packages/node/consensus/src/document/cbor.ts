@@ -1,5 +1,6 @@
 import { utf8 } from "@mobilecoin-ts/crypto";
 import { type Document, UNREADABLE } from "@mobilecoin-ts/documents";
+import { countAllowedFields, DEFAULT_LIMIT, type MessageLimit } from "@mobilecoin-ts/wire/limits";
 import { ConsensusError } from "../error.ts";
 import type { RepeatedValues } from "./repeated-values.ts";
 
@@ -11,6 +12,12 @@ const MAX_CBOR_DEPTH = 128;
 
 /** The default maximum document size in bytes. It equals the largest message that the peer listener accepts. */
 export const MAX_CBOR_LENGTH = 4 * 1024 * 1024;
+
+/** The densest valid document is a list of transaction hashes, each of which has 3 counted values in at least 42 bytes. */
+const LIMIT: MessageLimit = { ...DEFAULT_LIMIT, bytesPerField: 14 };
+
+/** The length from which text is not counted, because it needs little more memory than its encoding. */
+const UNCOUNTED_TEXT = 8;
 
 /**
  * Encodes a document as CBOR, with definite lengths, minimal heads, map entries in insertion order, and no tags.
@@ -43,10 +50,42 @@ export function decodeCbor(
       `CBOR document is too large: expected at most ${maxLength} bytes, got ${bytes.length}`,
     );
   }
+  checkValueCount(bytes);
   const reader = new CborReader(bytes, repeated);
   const document = reader.value(0);
   reader.requireEnd();
   return document;
+}
+
+/**
+ * Counts the containers, byte strings and short texts at any depth, without allocating them. An empty map takes one byte of input and
+ * about 200 bytes of memory. Syntax errors are left to the decoder, which reads the same heads until it finds one.
+ */
+function checkValueCount(bytes: Uint8Array): void {
+  const allowed = countAllowedFields(bytes.length, LIMIT);
+  if (bytes.length <= allowed) return;
+  let count = 0;
+  for (let at = 0; at < bytes.length;) {
+    const head = bytes[at++]!;
+    const major = head >>> 5;
+    const info = head & 31;
+    const headEnd = info >= 24 && info < 28 ? at + (1 << (info - 24)) : at;
+    if (major === MAJOR.bytes || major === MAJOR.text) {
+      let length = info < 24 ? info : 0;
+      while (at < headEnd) length = 256 * length + (bytes[at++] ?? 0);
+      at += length;
+      if (major === MAJOR.bytes || length < UNCOUNTED_TEXT) count++;
+    } else {
+      at = headEnd;
+      if (major === MAJOR.array || major === MAJOR.map) count++;
+    }
+    if (count > allowed) {
+      throw new ConsensusError(
+        "LimitExceeded",
+        `CBOR document has more than ${allowed} containers and strings, which is the limit for ${bytes.length} bytes`,
+      );
+    }
+  }
 }
 
 const MAJOR = { uint: 0, negative: 1, bytes: 2, text: 3, array: 4, map: 5, tag: 6, simple: 7 } as const;

@@ -1,12 +1,16 @@
 import type { SecureClientSessionOptions } from "node:http2";
 import type { Duplex } from "node:stream";
+import type { DescMethod } from "@bufbuild/protobuf";
 import { Code, ConnectError, type Interceptor, type Transport } from "@connectrpc/connect";
-import { createGrpcTransport } from "@connectrpc/connect-node";
+import { createTransport } from "@connectrpc/connect/protocol-grpc";
+import { createNodeHttpClient } from "@connectrpc/connect-node";
 import { growingPause } from "@mobilecoin-ts/runtime";
 import { type ConnectionProxy, getDefaultProxy } from "@mobilecoin-ts/runtime/internal";
 import { basicAuthorization, CookieJar, type ServiceUri } from "@mobilecoin-ts/wire";
+import { findResponseLimit } from "@mobilecoin-ts/wire/limits";
 import { ServiceError } from "../error.ts";
 import { requireTunnels } from "./active-proxy.ts";
+import { withCheckedResponses } from "./checked-responses.ts";
 import type { ClientCredentials } from "./credentials.ts";
 import { CLIENT_WINDOW, KeepAliveSessionManager } from "./keep-alive-session-manager.ts";
 import { MessageStream, type MessageStreamOptions } from "./message-stream.ts";
@@ -36,7 +40,10 @@ export interface GrpcTransportOptions {
    * The default call timeout. If omitted, a call without its own timeout waits for as long as the connection is alive.
    */
   readonly timeoutMs?: number;
-  /** The maximum response size. Defaults to 2^31−1 bytes. */
+  /**
+   * The maximum size of a response in bytes. The default depends on the method: it is 4 MiB for most, and more for those that
+   * return blocks, transactions or Fog results.
+   */
   readonly maxResponseBytes?: number;
   /**
    * The backoff after a failed connection attempt, during which calls fail immediately. Defaults to 1 s, growing to 2
@@ -70,7 +77,8 @@ export interface GrpcTransport extends Transport, Disposable {
   close(): void;
 }
 
-const MAX_RESPONSE_BYTES = 2 ** 31 - 1;
+/** The largest length that a gRPC frame can declare. */
+const MAX_FRAME_BYTES = 0xffffffff;
 
 /** The codes that may mean that a load balancer's cookie names a replica that is gone. */
 const UNREACHABLE_CODES: ReadonlySet<Code> = new Set([Code.Unavailable, Code.DeadlineExceeded]);
@@ -102,43 +110,57 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
           ...(options.connect === undefined ? {} : { createConnection: options.connect }),
         });
   const connection = new Connection(sessions, String(uri), opensSockets && proxy === undefined, options);
-  const readMaxBytes = options.maxResponseBytes ?? MAX_RESPONSE_BYTES;
+  const findLimit = (method: DescMethod) => findResponseLimit(method, options.maxResponseBytes);
   const metadata = new CallMetadata(cookies, credentials, options.chainId);
   const unaryCalls = new UnaryCalls({
     sessions,
-    readMaxBytes,
     addHeaders: (headers) => metadata.addTo(headers),
     onCookies: (headers) => cookies.store(headers),
   });
-  const transport = createGrpcTransport({
-    baseUrl,
-    sessionManager: sessions,
-    readMaxBytes,
-    acceptCompression: [],
-    ...(options.timeoutMs === undefined ? {} : { defaultTimeoutMs: options.timeoutMs }),
-    interceptors: [
-      ...(options.interceptors ?? []),
-      metadataInterceptor(metadata, cookies),
-      (next) => async (request) => {
-        await connection.ready(request.signal);
-        return next(request);
-      },
-    ],
-  });
+  const httpClient = createNodeHttpClient({ httpVersion: "2", sessionProvider: () => sessions });
+  const interceptors: Interceptor[] = [
+    ...(options.interceptors ?? []),
+    metadataInterceptor(metadata, cookies),
+    (next) => async (request) => {
+      await connection.ready(request.signal);
+      return next(request);
+    },
+  ];
+  // The library has no hook before it decodes a response, so each call has a transport with its method's checks.
+  const createLibraryTransport = (method: DescMethod): Transport =>
+    createTransport({
+      baseUrl,
+      httpClient: withCheckedResponses(httpClient, method, findLimit(method)),
+      interceptors,
+      useBinaryFormat: true,
+      acceptCompression: [],
+      sendCompression: null,
+      compressMinBytes: MAX_FRAME_BYTES,
+      readMaxBytes: MAX_FRAME_BYTES,
+      writeMaxBytes: MAX_FRAME_BYTES,
+      ...(options.timeoutMs === undefined ? {} : { defaultTimeoutMs: options.timeoutMs }),
+    });
   const hasInterceptors = (options.interceptors ?? []).length > 0;
   const created: GrpcTransport = {
     async unary(method, signal, timeoutMs = options.timeoutMs, header, message, contextValues) {
       if (hasInterceptors || !connection.isOpen || signal?.aborted === true)
-        return transport.unary(method, signal, timeoutMs, header, message, contextValues);
+        return createLibraryTransport(method).unary(
+          method,
+          signal,
+          timeoutMs,
+          header,
+          message,
+          contextValues,
+        );
       const deadlineMs = timeoutMs !== undefined && timeoutMs > 0 ? timeoutMs : undefined;
       try {
-        return await unaryCalls.call(method, signal, deadlineMs, header, message);
+        return await unaryCalls.call(method, signal, deadlineMs, header, message, findLimit(method));
       } catch (error) {
         metadata.handleError(ConnectError.from(error));
         throw error;
       }
     },
-    stream: (...call) => transport.stream(...call),
+    stream: (method, ...call) => createLibraryTransport(method).stream(method, ...call),
     messageStream: (path, streamOptions = {}) =>
       new MessageStream(
         () => (connection.isOpen ? unaryCalls.request(path, streamOptions.header) : undefined),

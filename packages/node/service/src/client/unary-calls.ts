@@ -24,6 +24,8 @@ import {
   validateTrailer,
 } from "@connectrpc/connect/protocol-grpc";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { findDeclaredMethod, type MessageLimit } from "@mobilecoin-ts/wire/limits";
+import { checkFields } from "../check-fields.ts";
 import { GrpcFrameReader, grpcFrame } from "../grpc-frame.ts";
 import { webHeaders } from "../web-headers.ts";
 import type { KeepAliveSessionManager } from "./keep-alive-session-manager.ts";
@@ -36,8 +38,6 @@ export interface HeaderTarget {
 
 export interface UnaryCallsOptions {
   readonly sessions: KeepAliveSessionManager;
-  /** The maximum response size, in bytes. */
-  readonly readMaxBytes: number;
   /** Adds the connection's metadata to the headers of a call. */
   readonly addHeaders: (headers: HeaderTarget) => void;
   /** Receives headers or trailers that set cookies. */
@@ -66,27 +66,28 @@ export class UnaryCalls {
     this.#options = options;
   }
 
-  /** Makes a unary call, like `Transport.unary`. */
+  /** Makes a unary call, like `Transport.unary`, whose response must be within `limit`. */
   async call<I extends DescMessage, O extends DescMessage>(
     method: DescMethodUnary<I, O>,
     signal: AbortSignal | undefined,
     timeoutMs: number | undefined,
     header: HeadersInit | undefined,
     message: MessageInitShape<I>,
+    limit: MessageLimit,
   ): Promise<UnaryResponse<I, O>> {
-    const { readMaxBytes, onCookies } = this.#options;
+    const { onCookies } = this.#options;
     const frame = grpcFrame(toBinary(method.input, create(method.input, message)));
     const stream = await this.request(`/${method.parent.typeName}/${method.name}`, header, timeoutMs);
     const response = await exchange(
       stream,
       frame,
-      new GrpcFrameReader("output", readMaxBytes),
+      new GrpcFrameReader("output", limit.maxBytes),
       signal,
       timeoutMs,
     );
     for (const part of [response.headers, response.trailers])
       if (part["set-cookie"] !== undefined) onCookies(webHeaders(part));
-    return responseOf(method, response);
+    return responseOf(method, response, limit);
   }
 
   /** Starts a call with the connection's headers and returns its stream. */
@@ -176,9 +177,11 @@ function isGrpcResponse(headers: Reply["headers"]): boolean {
 function responseOf<I extends DescMessage, O extends DescMessage>(
   method: DescMethodUnary<I, O>,
   { headers, trailers, message }: Reply,
+  limit: MessageLimit,
 ): UnaryResponse<I, O> {
   const isOk = trailers["grpc-status"] === grpcStatusOk && trailers["grpc-status-details-bin"] === undefined;
   if (!isOk || message === undefined) throw rejectionOf(webHeaders(headers), webHeaders(trailers));
+  checkFields(findDeclaredMethod(method).output, message, limit);
   return {
     stream: false,
     service: method.parent,

@@ -83,7 +83,7 @@ export function isPlainGatewayCall({ headers }: Request, maxBytes: number): bool
     headers["content-type"] === CONTENT_TYPES.protobuf &&
     formatNamed(headers.accept) !== "json" &&
     Number(headers["content-length"]) <= maxBytes &&
-    !isCompressed({ headers }) &&
+    !isCompressed((name) => headers[name] !== undefined) &&
     !Object.keys(headers).some((name) => METADATA_PREFIX.test(name) || name.startsWith("connect-"))
   );
 }

@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { connect } from "node:http2";
 import { gzipSync } from "node:zlib";
+import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { expect, test } from "vitest";
 import { beginPing, testServers } from "../testing/test-servers.ts";
 
@@ -38,10 +39,37 @@ test.each([
       headers: { "content-type": type, [isEnveloped ? "grpc-encoding" : "content-encoding"]: encoding },
       body: new Uint8Array(isEnveloped ? envelope(message, encoding === "gzip" ? 1 : 0) : message),
     });
-    return /more(?: |%20)than(?: |%20)200000/.test(await response.text());
+    return /more(?: |%20)than(?: |%20)\d+(?: |%20)(?:fields|elements)/.test(await response.text());
   };
   for (const encoding of ["identity", "gzip"]) {
     expect(await isRejected(250_000, encoding), encoding).toBe(true);
     expect(await isRejected(40_000, encoding), encoding).toBe(false);
   }
+});
+
+/** A mint configuration whose prefix has 262,144 empty entries. */
+const NESTED = Buffer.concat([
+  Buffer.of(0x0a, 0x80, 0x80, 0x20),
+  Buffer.alloc(2 ** 19, Uint8Array.of(0x12, 0)),
+]);
+const PROTOBUF = "application/x-protobuf";
+
+test.each<[string, Record<string, string>, Buffer]>([
+  ["a gateway call", { "content-type": PROTOBUF }, NESTED],
+  ["a Connect call", { "content-type": "application/proto" }, NESTED],
+  ["a gRPC-web call", { "content-type": "application/grpc-web+proto" }, envelope(NESTED, 0)],
+  ["a gateway call that also names gRPC", { "content-type": `application/grpc-web, ${PROTOBUF}` }, NESTED],
+  ["a gateway call that also names JSON", { "content-type": `application/json-seq, ${PROTOBUF}` }, NESTED],
+  [
+    "a gateway call whose metadata names its compression",
+    { "content-type": PROTOBUF, "grpc-metadata-content-encoding": "gzip" },
+    gzipSync(NESTED),
+  ],
+])("nested fields are counted in %s", async (_name, headers, body) => {
+  const { port } = await serve({
+    routes: (router) => router.service(ConsensusClientAPI, { proposeMintConfigTx: () => ({}) }),
+  });
+  const url = `http://127.0.0.1:${port}/consensus_client.ConsensusClientAPI/ProposeMintConfigTx`;
+  const response = await fetch(url, { method: "POST", headers, body: new Uint8Array(body) });
+  expect((await response.text()).replaceAll("%20", " ")).toMatch(/has more than \d+ fields/);
 });

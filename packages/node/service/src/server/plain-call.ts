@@ -9,6 +9,6 @@ export function isPlainCall(headers: IncomingHttpHeaders): boolean {
     (headers["content-type"] === "application/grpc" || headers["content-type"] === contentTypeProto) &&
     headers.origin === undefined &&
     URL.canParse(`http://${headers[":authority"]}`) &&
-    !isCompressed({ headers })
+    !isCompressed((name) => headers[name] !== undefined)
   );
 }

@@ -1,5 +1,4 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import type { IncomingHttpHeaders } from "node:http";
 import { promisify } from "node:util";
 import { gunzip, inflate } from "node:zlib";
 import { Code, ConnectError } from "@connectrpc/connect";
@@ -34,8 +33,9 @@ export function setEncodingHeaders(headers: Headers): void {
 /** The headers that specify request compression in gRPC, Connect streams and Connect unary calls. */
 const ENCODING_HEADERS = ["grpc-encoding", "connect-content-encoding", "content-encoding"] as const;
 
-export function isCompressed({ headers }: { readonly headers: IncomingHttpHeaders }): boolean {
-  return ENCODING_HEADERS.some((name) => headers[name] !== undefined);
+/** Returns whether a request specifies a compression, given a function that tests for a header. */
+export function isCompressed(hasHeader: (name: string) => boolean): boolean {
+  return ENCODING_HEADERS.some(hasHeader);
 }
 
 /** Handles a request, passing each of its decompressed messages to `onMessage`, which may reject it by throwing. */

@@ -29,15 +29,10 @@ import {
   withoutGatewayPrefix,
 } from "./http-gateway.ts";
 import { type HttpAnswer, sendAnswer } from "./http-pages.ts";
-import { checkedBody, checkMessageLimits } from "./message-limits.ts";
+import { withMessageLimits } from "./message-limits.ts";
 import { type MessageStreamHandler, MessageStreams } from "./message-streams.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
-import {
-  isCompressed,
-  observingDecompression,
-  requestCompressions,
-  setEncodingHeaders,
-} from "./request-encodings.ts";
+import { requestCompressions, setEncodingHeaders } from "./request-encodings.ts";
 import { countedBody, RequestMemory } from "./request-memory.ts";
 import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-timeouts.ts";
 import { UnaryCalls } from "./unary-calls.ts";
@@ -183,16 +178,9 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
         () => arrived,
         () => request.complete,
       );
-    const counted = {
-      ...universal,
-      body: checkedBody(countedBody(bodyOf(request), hold), request.headers),
-    };
-    const onDecompressed = (message: Uint8Array): void => {
-      hold(message.length);
-      checkMessageLimits(message, request.headers);
-    };
-    const respond = () => (isGateway ? handleGatewayCall(handler, counted) : handler(counted));
-    (isCompressed(request) ? observingDecompression(onDecompressed, respond) : respond())
+    const counted = { ...universal, body: countedBody(bodyOf(request), hold) };
+    const limited = withMessageLimits(handler, hold);
+    (isGateway ? handleGatewayCall(limited, counted) : limited(counted))
       .then((responded) => {
         if (isGrpcCall(request) && responded.header !== undefined) setEncodingHeaders(responded.header);
         return universalResponseToNodeResponse(responded, response);

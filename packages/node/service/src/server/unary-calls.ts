@@ -31,7 +31,7 @@ import { readMessage } from "./api-requests.ts";
 import { connectionKey } from "./call-limit.ts";
 import { closingKey } from "./closing-key.ts";
 import { isPlainGatewayCall, sendGatewayResult } from "./http-gateway.ts";
-import { checkMessageLimits } from "./message-limits.ts";
+import { checkRequestFields } from "./message-limits.ts";
 import { isPlainCall } from "./plain-call.ts";
 import { rawHeadersKey } from "./raw-headers.ts";
 import { ACCEPTED_ENCODINGS } from "./request-encodings.ts";
@@ -129,7 +129,7 @@ export class UnaryCalls {
     closeAfterResponse(stream);
     const hold = stream.session && memory.share(stream, stream.session);
     this.#receive(stream, new GrpcFrameReader("input", readMaxBytes), hold)
-      .then((bytes) => this.#run(call, implementation, bytes, headers))
+      .then((bytes) => this.#run(call, implementation, bytes))
       .then(
         (message) => send(stream, call, message),
         (error: unknown) => sendFailure(stream, call, error),
@@ -161,7 +161,7 @@ export class UnaryCalls {
       { add: (chunk) => chunks.push(chunk), end: () => new Uint8Array(Buffer.concat(chunks)) },
       hold,
     )
-      .then((bytes) => this.#run(call, implementation, bytes, headers))
+      .then((bytes) => this.#run(call, implementation, bytes))
       .catch(toPublicError)
       .then((result) => sendGatewayResult(response, result, call.writtenHeader))
       .catch((error: unknown) => {
@@ -212,14 +212,9 @@ export class UnaryCalls {
   }
 
   /** Calls the handler through the interceptors and returns the encoded response. */
-  async #run(
-    call: UnaryCall,
-    implementation: Implementation,
-    bytes: Uint8Array,
-    headers: IncomingHttpHeaders,
-  ): Promise<Uint8Array> {
+  async #run(call: UnaryCall, implementation: Implementation, bytes: Uint8Array): Promise<Uint8Array> {
     const { method } = call;
-    checkMessageLimits(bytes, headers);
+    checkRequestFields(method, bytes);
     const request = call.requestOf(readMessage(method.input, bytes));
     const handle: Next = async (passed) => {
       if (passed.stream) throw new Error("expected a unary request, got a stream");

@@ -10,6 +10,7 @@ import {
 } from "@mobilecoin-ts/transaction";
 import {
   type BlockData,
+  CheckKeyImagesResponseSchema,
   FogBlockAPI,
   FogUntrustedTxOutApi,
   TxOutResultCode,
@@ -101,7 +102,11 @@ export class LedgerClient {
       encode(keyImages),
       fitBatch ? { signal: options?.signal, fitRequest: (limit) => encode(fitBatch(limit)) } : options,
     );
-    const { results, ...ledgerState } = decodeResponse(checkKeyImagesResponseCodec, response);
+    const { results, ...ledgerState } = decodeResponse(
+      checkKeyImagesResponseCodec,
+      CheckKeyImagesResponseSchema,
+      response,
+    );
     const isKnown = ({ code }: KeyImageResult) =>
       code === KEY_IMAGE_CODES.spent || code === KEY_IMAGE_CODES.notSpent;
     const spendings = results.filter(isKnown).map(({ keyImage, code, spentAt, timestamp }) => {

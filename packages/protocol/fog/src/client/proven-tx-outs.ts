@@ -12,6 +12,8 @@ import {
   type TxOutMembershipElement,
   type TxOutMembershipProof,
 } from "@mobilecoin-ts/transaction";
+import { GetOutputsResponseSchema } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
+import { PROOFS_LIMIT } from "@mobilecoin-ts/wire/limits";
 import { FogError } from "../error.ts";
 import {
   getOutputsRequestCodec,
@@ -64,7 +66,13 @@ export async function provenTxOuts(
 
   for (let attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
     const response = await getOutputs({ plaintext }, options);
-    const { results, txOutCount } = decodeResponse(getOutputsResponseCodec, response);
+    const { results, txOutCount } = decodeResponse(
+      getOutputsResponseCodec,
+      GetOutputsResponseSchema,
+      response,
+      PROOFS_LIMIT,
+      MAX_REQUESTED_OUTPUTS,
+    );
     if (txOutCount < minTxOutCount || requested.some((index) => index >= txOutCount))
       throw outputsAreMissing(txOutCount);
     requireAll(requested, results, txOutCount);

@@ -1,4 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { QueryResponseSchema } from "@mobilecoin-ts/wire/gen/fog_view_pb";
 import { FogError } from "../error.ts";
 import {
   SEARCH_CODES,
@@ -48,7 +49,7 @@ export async function queryView(
     encode(searchKeys),
     fitKeys ? { signal: options?.signal, fitRequest: (limit) => encode(fitKeys(limit)) } : options,
   );
-  const { results, formerResults, ...reply } = decodeResponse(viewAnswerCodec, response);
+  const { results, formerResults, ...reply } = decodeResponse(viewAnswerCodec, QueryResponseSchema, response);
   // Older servers return only the legacy format.
   const outcomes =
     results.length > 0

@@ -2,6 +2,8 @@ import { toBinary } from "@bufbuild/protobuf";
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
 import { f, message, ServiceUri } from "@mobilecoin-ts/wire";
 import { BlockchainAPI, LastBlockInfoResponseSchema } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
+import { FogBlockAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
+import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
 import { afterEach, expect, test, vi } from "vitest";
 import { httpTransport } from "./http-transport.ts";
 
@@ -206,4 +208,19 @@ test("names CORS and the gateway only in a browser, and only until the server ha
   respond.mockResolvedValueOnce(new Response(RESPONSE_BODY));
   await client.getLastBlockInfo({});
   await expect(client.getLastBlockInfo({})).rejects.toThrow(/Failed to fetch$/);
+});
+
+test("limits a response's size by its method, and counts its fields before decoding it", async () => {
+  const serving = (body: Uint8Array<ArrayBuffer>) =>
+    httpTransport(uri, { fetch: async () => new Response(body) });
+  const tooLarge = { code: Code.ResourceExhausted };
+  // One unknown field of 4 MiB.
+  const long = new Uint8Array(5 + 2 ** 22);
+  long.set([0x7a, 0x80, 0x80, 0x80, 0x02]);
+  await expect(createClient(ReportAPI, serving(long)).getReports({})).rejects.toMatchObject(tooLarge);
+  expect((await createClient(FogBlockAPI, serving(long)).getBlocks({})).blocks).toEqual([]);
+
+  const dense = new Uint8Array(2 ** 20).map((_, i) => (i % 2 === 0 ? 0x0a : 0));
+  await expect(createClient(ReportAPI, serving(dense)).getReports({})).rejects.toMatchObject(tooLarge);
+  await expect(createClient(FogBlockAPI, serving(dense)).getBlocks({})).rejects.toMatchObject(tooLarge);
 });

@@ -10,7 +10,8 @@ import {
 import { runUnaryCall } from "@connectrpc/connect/protocol";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { ConnectionProxy } from "@mobilecoin-ts/runtime/internal";
-import { basicAuthorization, relayPath, type ServiceUri } from "@mobilecoin-ts/wire";
+import { basicAuthorization, relayPath, type ServiceUri, WireError } from "@mobilecoin-ts/wire";
+import { checkFieldCount, findDeclaredMethod, findResponseLimit } from "@mobilecoin-ts/wire/limits";
 import { checkOptions } from "../check-options.ts";
 import { neverConnected } from "../network/call-failure.ts";
 import { HttpRequests } from "../network/http/http-requests.ts";
@@ -19,7 +20,6 @@ import { Closing } from "./closing.ts";
 
 const PROTOBUF = "application/x-protobuf";
 export const TIMEOUT_MS = 30_000;
-export const MAX_RESPONSE_BYTES = 32 * 1024 * 1024;
 
 /** A call's callback for each part of its response that arrives. */
 export const ON_PROGRESS: ContextKey<(() => void) | undefined> = createContextKey(undefined);
@@ -47,7 +47,10 @@ export interface HttpTransportOptions {
   readonly proxy?: ConnectionProxy | undefined;
   /** The URL of a gateway that relays the calls, ending in a slash. By default, calls go directly to the service. */
   readonly gatewayUrl?: string | undefined;
-  /** The maximum size of a response in bytes. Defaults to 32 MiB. */
+  /**
+   * The maximum size of a response in bytes. The default depends on the method: it is 4 MiB for most, and up to 32 MiB for
+   * those that return blocks or Fog results.
+   */
   readonly maxResponseBytes?: number;
   /** The timeout in milliseconds for calls that do not set their own. Defaults to 30,000. */
   readonly timeoutMs?: number;
@@ -74,7 +77,7 @@ export interface HttpTransport extends Transport, Disposable {
 export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {}): HttpTransport {
   const {
     gatewayUrl,
-    maxResponseBytes = MAX_RESPONSE_BYTES,
+    maxResponseBytes,
     timeoutMs: defaultTimeoutMs = TIMEOUT_MS,
   } = checkOptions("httpTransport", options, {
     fetch: "function",
@@ -108,6 +111,7 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
     url: string,
     headers: Headers,
     body: Uint8Array<ArrayBuffer>,
+    maxBytes: number,
     signal: AbortSignal,
     onProgress?: () => void,
   ) => {
@@ -120,7 +124,7 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
       }
       speaksHttp = true;
       if (response.status !== 200) throw await refusalOf(response);
-      return { header: response.headers, body: await readBody(response, maxResponseBytes, onProgress) };
+      return { header: response.headers, body: await readBody(response, maxBytes, onProgress) };
     } catch (error) {
       // The cookie may name a replica that is gone. Without it, the load balancer chooses another one.
       const { code } = ConnectError.from(error, Code.Unavailable);
@@ -152,10 +156,19 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
         },
         next: async (request) => {
           const sent = toBinary(method.input, request.message);
+          const limit = findResponseLimit(method, maxResponseBytes);
           const responseBody = await closing.run(() =>
-            post(request.url, request.header, sent, request.signal, request.contextValues.get(ON_PROGRESS)),
+            post(
+              request.url,
+              request.header,
+              sent,
+              limit.maxBytes,
+              request.signal,
+              request.contextValues.get(ON_PROGRESS),
+            ),
           );
           try {
+            checkFieldCount(findDeclaredMethod(method).output, responseBody.body, limit);
             return {
               stream: false,
               service: method.parent,
@@ -167,7 +180,8 @@ export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {
           } catch (error) {
             throw new ConnectError(
               `the response is not a valid ${method.output.name}: ${reasonOf(error)}`,
-              Code.DataLoss,
+              // A caller that requests several blocks retries with fewer after this code.
+              error instanceof WireError ? Code.ResourceExhausted : Code.DataLoss,
               responseBody.header,
               undefined,
               error,

@@ -7,7 +7,6 @@ import { checkOptions } from "../check-options.ts";
 import { NetworkConnection } from "../connect/connect-network.ts";
 import type { ConnectOptions } from "../connect/connect-options.ts";
 import { CONNECT_OPTIONS } from "../connect/connect-options.ts";
-import { MAX_RESPONSE_BYTES } from "../connect/http-transport.ts";
 import { NetworkServices } from "../connect/network-services.ts";
 import { RequestLog } from "../connect/request-log.ts";
 import { SdkError } from "../error.ts";
@@ -77,7 +76,7 @@ export function connectLedger(
     quorumBlockCount: "function",
   });
   const settings: ConnectOptions = {
-    fallbackTransport: (uri, given) => grpcTransport(uri, { ...given, maxResponseBytes: MAX_RESPONSE_BYTES }),
+    fallbackTransport: grpcTransport,
     compareNodes: true,
     ...connect,
   };
