@@ -56,6 +56,7 @@ const config: KnipConfig = {
         "simulations/fuzz/main.ts",
         "simulations/kill/append-blocks.ts",
         "simulations/hostile/node-process.ts",
+        "simulations/hostile/responses/client-process.ts",
         "deploy/write.ts",
         "deploy/container/health.mjs",
         "bench/main.ts",

@@ -108,10 +108,18 @@ export const SIMULATIONS: Catalog = {
     },
     hostile: {
       entry: "simulations/hostile-requests.ts",
-      summary: "malformed and replayed requests to nodes and the wallet service",
+      summary: "malformed and replayed requests to servers, and costly responses to clients",
       tiers: {
         // It limits the response times.
-        nightly: { minutes: 1, queue: "alone", runs: ["--seed SEED --requests 2000"] },
+        nightly: {
+          minutes: 1,
+          queue: "alone",
+          runs: [
+            "--seed SEED --target node --requests 2000",
+            "--seed SEED --target wallet-service --requests 2000",
+            "--seed SEED --target responses --requests 66",
+          ],
+        },
         weekly: { minutes: 60, runs: ["--seed SEED"] },
       },
     },
