@@ -248,8 +248,8 @@ function send(stream: ServerHttp2Stream, call: UnaryCall, message: Uint8Array | 
     const frame = grpcFrame(message);
     releaseBytes(message);
     stream.write(frame, (error) => {
-      // After a failure, the socket can still be reading part of the frame.
-      if (!error) releaseBytes(frame);
+      // After a failure or a cancellation, which reports no error, the socket can still be reading part of the frame.
+      if (!error && !stream.closed && !stream.destroyed) releaseBytes(frame);
     });
   }
   stream.end();
