@@ -18,6 +18,7 @@ export function grpcFrame(message: Uint8Array): Uint8Array {
 export class GrpcFrameReader {
   readonly #kind: "input" | "output";
   readonly #maxBytes: number;
+  readonly #onOversized: (() => void) | undefined;
   readonly #prefix = new Uint8Array(PREFIX_LENGTH);
   #message: Uint8Array | undefined;
   #length = 0;
@@ -26,10 +27,12 @@ export class GrpcFrameReader {
   /**
    * @param kind `input` for a request or `output` for a response.
    * @param maxBytes the maximum message size.
+   * @param onOversized called before a message is rejected for its size.
    */
-  constructor(kind: "input" | "output", maxBytes: number) {
+  constructor(kind: "input" | "output", maxBytes: number, onOversized?: () => void) {
     this.#kind = kind;
     this.#maxBytes = maxBytes;
+    this.#onOversized = onOversized;
   }
 
   get isEmpty(): boolean {
@@ -84,6 +87,7 @@ export class GrpcFrameReader {
   #declaredLength(): number {
     const length = this.#prefix.reduce((sum, byte, i) => (i === 0 ? 0 : 256 * sum + byte), 0);
     if (length <= this.#maxBytes) return length;
+    this.#onOversized?.();
     throw new ConnectError(
       `message size ${length} is larger than configured readMaxBytes ${this.#maxBytes}`,
       Code.ResourceExhausted,

@@ -9,9 +9,10 @@ export function withCheckedResponses(
   client: UniversalClientFn,
   method: DescMethod,
   limit: MessageLimit,
+  onOversized: () => void,
 ): UniversalClientFn {
   async function* checkFrames(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-    const reader = new GrpcFrameReader("output", limit.maxBytes);
+    const reader = new GrpcFrameReader("output", limit.maxBytes, onOversized);
     for await (const chunk of body) {
       const messages: Uint8Array[] = [];
       reader.addToMany(chunk, (message) => messages.push(message));

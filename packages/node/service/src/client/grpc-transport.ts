@@ -130,7 +130,7 @@ export function grpcTransport(uri: ServiceUri, options: GrpcTransportOptions = {
   const createLibraryTransport = (method: DescMethod): Transport =>
     createTransport({
       baseUrl,
-      httpClient: withCheckedResponses(httpClient, method, findLimit(method)),
+      httpClient: withCheckedResponses(httpClient, method, findLimit(method), () => sessions.retire()),
       interceptors,
       useBinaryFormat: true,
       acceptCompression: [],

@@ -31,6 +31,10 @@ export class KeepAliveSessionManager extends Http2SessionManager {
   #intervalMs: number;
   readonly #timeoutMs: number;
   readonly #known = new WeakMap<ClientHttp2Session, KeepAliveState>();
+  /** The session of the latest call. */
+  #current: ClientHttp2Session | undefined;
+  /** The retired sessions that still have calls. The library no longer tracks them. */
+  readonly #retired = new Set<ClientHttp2Session>();
   #ended = false;
 
   constructor(
@@ -60,6 +64,7 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     const session = stream.session as ClientHttp2Session | undefined;
     reportLostResponse(stream, session);
     if (session === undefined || session.destroyed) return stream;
+    this.#current = session;
     stream[Symbol.asyncIterator] = () => readResponse(stream);
     const { keepAlive, pings } = this.#keepAliveFor(session);
     pings.callStarted();
@@ -75,6 +80,23 @@ export class KeepAliveSessionManager extends Http2SessionManager {
     super.notifyResponseByteRead(stream);
     const { session } = stream;
     if (session !== undefined) this.#known.get(session as ClientHttp2Session)?.pings.dataReceived();
+  }
+
+  /**
+   * Makes later calls use a new connection, and lets the pending ones finish. Call it after rejecting a response that is still
+   * arriving: until a Node.js server has discarded the rest, it resets the connection's new streams to limit its memory.
+   */
+  retire(): void {
+    const session = this.#current;
+    if (session === undefined || session.closed || session.destroyed) return;
+    this.#retired.add(session);
+    session.close(() => this.#retired.delete(session));
+  }
+
+  override abort(reason?: Error): void {
+    for (const session of this.#retired)
+      session.destroy(reason ?? new ConnectError("connection aborted", Code.Canceled));
+    super.abort(reason);
   }
 
   /** Whether `end` was called. */

@@ -11,7 +11,7 @@ import { describe, expect, test } from "vitest";
 import { grpcFrame } from "../grpc-frame.ts";
 import { failureOf, testServers } from "../testing/test-servers.ts";
 
-const { cleanups, transportTo } = testServers();
+const { cleanups, serve, transportTo } = testServers();
 
 /** Returns a message whose field 1 contains `contents`. */
 function inFirstField(contents: Uint8Array): Uint8Array {
@@ -64,6 +64,26 @@ describe.each([
     expect((await (await open()).getTxs({})).payload.case).toBe("success");
     expect((await (await open(long.length)).getLatestMsg({})).payload).toHaveLength(long.length - 5);
   });
+
+  test("disturbs neither pending nor later calls if its response is oversized", async () => {
+    const release = Promise.withResolvers<void>();
+    const { uri } = await serve({
+      routes: (router) =>
+        router.service(Health, {
+          ping: ({ data: [mib = 0] }) => ({ data: new Uint8Array(mib * 2 ** 20) }),
+          check: () => release.promise.then(() => ({})),
+        }),
+    });
+    const client = createClient(Health, transportTo(uri));
+    if (isConnected) await client.ping({});
+    const pending = client.check({});
+    expect((await failureOf(client.ping({ data: Uint8Array.of(33) }))).rawMessage).toContain(
+      "is larger than",
+    );
+    expect((await client.ping({ data: Uint8Array.of(1) })).data).toHaveLength(2 ** 20);
+    release.resolve();
+    await pending;
+  });
 });
 
 test("each message of a stream is checked", async () => {
@@ -80,4 +100,21 @@ test("a stream that ends within a message fails", async () => {
     transportTo(await serveBytes(grpcFrame(unknownFields(2)).subarray(0, -1))),
   );
   expect((await failureOf(Array.fromAsync(client.watch({})))).rawMessage).toContain("incomplete envelope");
+});
+
+test("closing a transport ends the calls on a connection that an oversized response has retired", async () => {
+  const { uri } = await serve({
+    routes: (router) =>
+      router.service(Health, {
+        ping: () => ({ data: new Uint8Array(100) }),
+        check: () => new Promise(() => {}),
+      }),
+  });
+  const transport = transportTo(uri, { maxResponseBytes: 10 });
+  const client = createClient(Health, transport);
+  const pending = failureOf(client.check({}));
+  await failureOf(client.ping({}));
+  await failureOf(client.ping({}));
+  transport.close();
+  expect((await pending).code).toBe(Code.Canceled);
 });

@@ -75,13 +75,13 @@ export class UnaryCalls {
     message: MessageInitShape<I>,
     limit: MessageLimit,
   ): Promise<UnaryResponse<I, O>> {
-    const { onCookies } = this.#options;
+    const { sessions, onCookies } = this.#options;
     const frame = grpcFrame(toBinary(method.input, create(method.input, message)));
     const stream = await this.request(`/${method.parent.typeName}/${method.name}`, header, timeoutMs);
     const response = await exchange(
       stream,
       frame,
-      new GrpcFrameReader("output", limit.maxBytes),
+      new GrpcFrameReader("output", limit.maxBytes, () => sessions.retire()),
       signal,
       timeoutMs,
     );
@@ -147,7 +147,9 @@ function exchange(
     stream.on("trailers", (received) => {
       trailers = received;
     });
-    stream.on("data", (chunk: Uint8Array) => attempt(() => reader.add(chunk)));
+    stream.on("data", (chunk: Uint8Array) => {
+      if (!isOver) attempt(() => reader.add(chunk));
+    });
     stream.on("end", () =>
       attempt(() => {
         if (isOver) return;
