@@ -1,7 +1,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { createServer as createHttpServer } from "node:http";
-import { createServer as createHttp2Server } from "node:http2";
+import { createServer as createHttp2Server, type ServerHttp2Stream } from "node:http2";
 import type { Server } from "node:net";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
@@ -88,7 +88,7 @@ class MockServers {
   isCompressed = false;
   served = 0;
 
-  readonly #grpc = createHttp2Server({ maxSessionMemory: 1024 }).on("stream", (stream) => {
+  readonly #grpc = createHttp2Server({ maxSessionMemory: 1024 }).on("stream", (stream: ServerHttp2Stream) => {
     this.served++;
     const prefix = Buffer.alloc(5);
     prefix.writeUInt32BE(this.body.length, 1);

@@ -1,5 +1,6 @@
 import { type DescMessage, fromBinary } from "@bufbuild/protobuf";
 import { BinaryWriter } from "@bufbuild/protobuf/wire";
+import { hexToBytes } from "@mobilecoin-ts/crypto";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkFieldCount } from "./field-count.ts";
@@ -25,7 +26,7 @@ function countFields(schema: DescMessage, bytes: Uint8Array): number {
   return count;
 }
 
-const hex = (text: string) => Uint8Array.fromHex(text.replaceAll(" ", ""));
+const hex = (text: string) => hexToBytes(text.replaceAll(" ", ""));
 
 test.each<[string, DescMessage, string, number]>([
   ["an empty message", BlocksResponseSchema, "", 0],

@@ -23,6 +23,7 @@ import {
   GetOutputsResponseSchema,
   KeyImageStoreAPI,
   LedgerAPI,
+  TxOutResultCode,
 } from "./gen/fog_ledger_pb.ts";
 import { FogViewAPI, FogViewRouterAPI, FogViewStoreAPI, QueryResponseSchema } from "./gen/fog_view_pb.ts";
 import { MobilecoindAPI } from "./gen/mobilecoind_api_pb.ts";
@@ -168,7 +169,13 @@ describe("the largest valid messages are within their limits:", () => {
     expectWithin(LIST_LIMIT, QueryResponseSchema, view);
 
     const { getTxOuts } = FogUntrustedTxOutApi.method;
-    const place = { ...times, txOutPubkey: KEY, resultCode: 1, txOutGlobalIndex: 1n, blockIndex: 1n };
+    const place = {
+      ...times,
+      txOutPubkey: KEY,
+      resultCode: TxOutResultCode.Found,
+      txOutGlobalIndex: 1n,
+      blockIndex: 1n,
+    };
     expectResponse(getTxOuts, repeat(getTxOuts.output, { results: [place] }, 2_000));
   });
 

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer } from "node:http2";
+import { createServer, type ServerHttp2Stream } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { EmptySchema } from "@bufbuild/protobuf/wkt";
 import { Code, createClient } from "@connectrpc/connect";
@@ -23,13 +23,16 @@ const unknownFields = (count: number) => Buffer.alloc(2 * count, Uint8Array.of(0
 
 /** Starts a server that responds to pings with an empty message, and to all other calls with `body`. */
 async function serveBytes(body: Uint8Array): Promise<ServiceUri> {
-  const server = createServer({ maxSessionMemory: 100 }).on("stream", (stream, headers) => {
-    // The client resets the stream of a response that it rejects.
-    stream.on("error", () => {}).resume();
-    stream.respond({ ":status": 200, "content-type": "application/grpc" }, { waitForTrailers: true });
-    stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));
-    stream.end(headers[":path"]?.endsWith("/Ping") ? grpcFrame(new Uint8Array(0)) : body);
-  });
+  const server = createServer({ maxSessionMemory: 100 }).on(
+    "stream",
+    (stream: ServerHttp2Stream, headers) => {
+      // The client resets the stream of a response that it rejects.
+      stream.on("error", () => {}).resume();
+      stream.respond({ ":status": 200, "content-type": "application/grpc" }, { waitForTrailers: true });
+      stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));
+      stream.end(headers[":path"]?.endsWith("/Ping") ? grpcFrame(new Uint8Array(0)) : body);
+    },
+  );
   await once(server.listen(0, "127.0.0.1"), "listening");
   cleanups.push(() => server.close());
   const { port } = server.address() as AddressInfo;
