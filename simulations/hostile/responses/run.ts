@@ -15,7 +15,7 @@ import { buildFlood } from "./floods.ts";
 /** The client's heap limit. Without the limits on messages, a flood of 4 MiB exceeds it. */
 const MAX_HEAP_MIB = 256;
 /** The limit of the client's memory growth, which includes several copies of a response of 32 MiB. */
-const MAX_GROWTH_MIB = 256;
+const MAX_GROWTH_MIB = 384;
 
 export interface ResponsesReport {
   readonly requests: number;

@@ -86,7 +86,7 @@ describe("each remaining byte counts as a field", () => {
   });
 });
 
-test("the runtime's decoder never creates more list items and messages than were counted", () => {
+test("the runtime's decoder never creates more list items and messages than were counted", async () => {
   const countObjects = (value: unknown): number => {
     if (typeof value !== "object" || value === null || value instanceof Uint8Array) return 0;
     return Object.values(value).reduce<number>(
@@ -114,7 +114,7 @@ test("the runtime's decoder never creates more list items and messages than were
     0x7b,
     0x7c,
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(byte, { maxLength: 16 }), (values) => {
       const bytes = Uint8Array.from(values);
       let objects = 0;
