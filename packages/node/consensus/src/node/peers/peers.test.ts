@@ -31,7 +31,10 @@ function connect(addresses: Readonly<Record<string, string>>): void {
     quorum: { record },
     network: { observeHeight },
     forkCheck: { poll: async () => {} },
-    signerCheck: { hasUnknownKey: ({ responderId }) => responderId === "strange.test:8443" },
+    // Node `a` is included, because a node sends its own messages whatever key its network file lists for it.
+    signerCheck: {
+      hasUnknownKey: ({ responderId }) => ["a.test:8443", "strange.test:8443"].includes(responderId),
+    },
     onMessage,
   });
 }
