@@ -1,8 +1,9 @@
 export { isBytes, toPlainBytes } from "./bytes.ts";
-export { ContentPolicyError, compileWasm, explainBlockedRequest } from "./content-policy.ts";
+export { ContentPolicyError, compileWasm } from "./content-policy.ts";
 export { describeProgress, type Progress, ProgressMeter, toProgressJson } from "./progress-meter.ts";
 export {
   type ConnectionProxy,
+  chooseFetch,
   defaultFetch,
   getDefaultProxy,
   platformFetch,

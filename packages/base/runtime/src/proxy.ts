@@ -3,6 +3,7 @@
  * functions, and does not depend on globals that other code can replace.
  */
 import { explainBlockedRequest } from "./content-policy.ts";
+import { withNodeDefaults } from "./node-fetch-defaults.ts";
 
 /** A SOCKS5 or HTTP proxy for a connection. Create one with `createProxy` from `mobilecoin-ts/sdk/proxy`. */
 export interface ConnectionProxy {
@@ -32,36 +33,17 @@ export function setDefaultProxy(proxy: ConnectionProxy | undefined): void {
 export const defaultFetch: ConnectionProxy["fetch"] = (...request) =>
   getDefaultProxy()?.fetch(...request) ?? platformFetch(...request);
 
-/** The part of undici's `EnvHttpProxyAgent` that `fetch` uses. Node.js installs one if `NODE_USE_ENV_PROXY` is set. */
-interface EnvProxyAgent {
-  readonly constructor: new (options: { noProxy: string }) => EnvProxyAgent;
-  dispatch(request: { readonly origin: unknown }, handler: unknown): boolean;
+/** Returns the function that sends a caller's requests: its custom `fetch` if it has one, and otherwise `defaultFetch`. */
+export function chooseFetch<Url extends string | URL, Init extends RequestInit>(
+  custom: ((url: Url, init: Init) => Promise<Response>) | undefined,
+): (url: Url, init: Init) => Promise<Response> {
+  return custom === undefined ? defaultFetch : (url, init) => sendOnPlatform(url, () => custom(url, init));
 }
 
-const LOOPBACK_URL = /^http:\/\/(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?(?:[/?#]|$)/i;
+/** Calls the global `fetch`. @throws ContentPolicyError if a page's Content Security Policy blocks the request. */
+export const platformFetch: ConnectionProxy["fetch"] = (...request) =>
+  sendOnPlatform(request[0], () => fetch(...request));
 
-let directAgent: EnvProxyAgent | undefined;
-
-function isEnvProxyAgent(agent: unknown): agent is EnvProxyAgent {
-  return agent?.constructor?.name === "EnvHttpProxyAgent";
+function sendOnPlatform(url: string | URL, send: () => Promise<Response>): Promise<Response> {
+  return explainBlockedRequest(url, () => withNodeDefaults(send));
 }
-
-/**
- * Calls the global `fetch`. On Node.js, loopback requests skip `HTTP_PROXY`, which cannot reach this machine's servers.
- *
- * @throws ContentPolicyError if a page's Content Security Policy blocks the request.
- */
-export const platformFetch: ConnectionProxy["fetch"] = (...request) => {
-  const [url, init] = request;
-  const agent: unknown = Reflect.get(globalThis, Symbol.for("undici.globalDispatcher.2"));
-  if (!isEnvProxyAgent(agent) || !LOOPBACK_URL.test(`${url}`))
-    return explainBlockedRequest(url, () => fetch(...request));
-
-  // Each redirect is dispatched separately, so a redirect to another host uses the proxy.
-  const dispatch: EnvProxyAgent["dispatch"] = (hop, handler) => {
-    directAgent ??= new agent.constructor({ noProxy: "*" });
-    return (LOOPBACK_URL.test(`${hop.origin}`) ? directAgent : agent).dispatch(hop, handler);
-  };
-  const options = { dispatcher: { dispatch }, ...init };
-  return fetch(url, options);
-};

@@ -1,5 +1,5 @@
 import { retryAfterOf, streamChunks } from "@mobilecoin-ts/runtime";
-import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { chooseFetch } from "@mobilecoin-ts/runtime/internal";
 import { decodePath, shownAddress } from "./archive-address.ts";
 import { archiveFault, connectionFault } from "./archive-fault.ts";
 import { LedgerError } from "./error.ts";
@@ -36,7 +36,8 @@ export async function openOverHttp(
   url: URL,
   options: OpenOverHttpOptions = {},
 ): Promise<AsyncIterable<Uint8Array> | undefined> {
-  const { signal, fetch: fetchUrl = defaultFetch, idleLimitMs = IDLE_LIMIT_MS } = options;
+  const { signal, idleLimitMs = IDLE_LIMIT_MS } = options;
+  const fetchUrl = chooseFetch(options.fetch);
   const stalled = new AbortController();
   const limited = signal === undefined ? stalled.signal : AbortSignal.any([signal, stalled.signal]);
   const watched = async <T>(work: Promise<T>): Promise<T> => {

@@ -1,6 +1,6 @@
 import { request } from "node:https";
 import { retryAfterOf } from "@mobilecoin-ts/runtime";
-import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { chooseFetch } from "@mobilecoin-ts/runtime/internal";
 import { getActiveProxy } from "@mobilecoin-ts/service/client";
 import { EnclaveError } from "../error.ts";
 
@@ -52,13 +52,13 @@ interface Reply {
 export class CollateralService {
   readonly #base: string;
   readonly #ca: string | undefined;
-  readonly #fetch: typeof defaultFetch;
+  readonly #fetch: ReturnType<typeof chooseFetch>;
 
   constructor({ url, ca, fetch: ask }: CollateralServiceOptions) {
     const base = url.replace(/\/+$/, "");
     this.#base = ENDS_WITH_API.test(base) ? base : `${base}${API}`;
     this.#ca = ca;
-    this.#fetch = ask ?? defaultFetch;
+    this.#fetch = chooseFetch(ask);
   }
 
   /**

@@ -1,6 +1,6 @@
 import type { S3Client, S3ClientConfig } from "@aws-sdk/client-s3";
 import { decodePath } from "@mobilecoin-ts/ledger";
-import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { chooseFetch } from "@mobilecoin-ts/runtime/internal";
 import { getActiveProxy } from "@mobilecoin-ts/service/client";
 import { fetchHandler } from "./fetch-handler.ts";
 
@@ -66,10 +66,10 @@ export async function s3Client(
     requestHandler:
       fetch === undefined
         ? { socketTimeout: IDLE_TIMEOUT_MS, connectionTimeout: CONNECT_TIMEOUT_MS }
-        : fetchHandler(fetch),
+        : fetchHandler(chooseFetch(fetch)),
     ...(credentials === undefined ? {} : { credentials }),
     ...(!isDirect && {
-      requestHandler: fetchHandler(fetch ?? defaultFetch),
+      requestHandler: fetchHandler(chooseFetch(fetch)),
       // The credential chain and the `auto` mode contact metadata and token services over connections of their own.
       credentials: credentials ?? readEnvironmentCredentials,
       defaultsMode: "standard",

@@ -1,5 +1,5 @@
 import { fibonacciDelays, retry, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
-import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { chooseFetch } from "@mobilecoin-ts/runtime/internal";
 import type { Methods, Routes } from "./api-types.ts";
 import { type Fields, readArgument } from "./check-fields.ts";
 import { ServiceClientError } from "./error.ts";
@@ -129,7 +129,8 @@ export class Transport {
     { isRepeatable = true, stopped }: Retries = {},
   ): Promise<T> {
     const { signal } = readArgument(options, "the request options", REQUEST_OPTIONS);
-    const { timeoutMs = 60_000, maxRetries = 3, fetch = defaultFetch } = this.#options;
+    const { timeoutMs = 60_000, maxRetries = 3 } = this.#options;
+    const fetch = chooseFetch(this.#options.fetch);
     const [url, init] = this.#encode(route, params);
     let hasLostRequest = false;
     const attempt = async (count: number) => {

@@ -2,7 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import {
   type ConnectionProxy,
   ContentPolicyError,
-  explainBlockedRequest,
+  chooseFetch,
   getDefaultProxy,
   platformFetch,
 } from "@mobilecoin-ts/runtime/internal";
@@ -26,8 +26,7 @@ export class HttpRequests {
       current ??= getDefaultProxy()?.isolate();
       if (request === undefined)
         return current === undefined ? platformFetch(url, init) : current.fetch(url, init);
-      // In browsers and workerd, `fetch` throws if it is called as a method of another object.
-      if (current === undefined) return explainBlockedRequest(url, () => request(url, init));
+      if (current === undefined) return chooseFetch(request)(url, init ?? {});
       // A custom function would otherwise use undici's global dispatcher, which other code can replace.
       const proxied = "dispatcher" in current ? { ...init, dispatcher: current.dispatcher } : init;
       return request(url, proxied);

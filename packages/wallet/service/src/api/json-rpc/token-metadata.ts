@@ -1,6 +1,6 @@
 import { decodeEd25519PublicDer, ed25519VerifyStrict } from "@mobilecoin-ts/crypto";
 import { abortable, type Clock, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/runtime";
-import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
+import { chooseFetch } from "@mobilecoin-ts/runtime/internal";
 import { mainnet, testnet } from "@mobilecoin-ts/sdk";
 import { base64 } from "@scure/base";
 import { RpcError } from "./error.ts";
@@ -67,13 +67,13 @@ export function createTokenMetadataReader(
 
 /** Fetches the document and verifies its signature. @throws RpcError `Unavailable` */
 async function fetchMetadata(
-  { url = PUBLISHED_AT, fetch = defaultFetch, signer = SIGNER }: TokenMetadataOptions,
+  { url = PUBLISHED_AT, fetch, signer = SIGNER }: TokenMetadataOptions,
   clock: Clock,
 ): Promise<TokenMetadata> {
   const timeout = `no response within ${TIMEOUT_MS / 1000} s`;
   try {
     return await withTimeLimit(clock, TIMEOUT_MS, undefined, timeout, async (signal) => {
-      const read = (part: string) => abortable(fetch(part, { signal }).then(readBody), signal);
+      const read = (part: string) => abortable(chooseFetch(fetch)(part, { signal }).then(readBody), signal);
       const document = await read(url);
       const signature = await read(url.replace(/\.json$/, ".sig"));
       return {
