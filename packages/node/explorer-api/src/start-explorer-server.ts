@@ -30,7 +30,7 @@ export async function startExplorerServer(options: ExplorerServerOptions): Promi
     return send(c, status, type, body);
   });
   const server = await startHttpServer({
-    ...{ host, port, app, logger, maxConnections: 10_000, requestTimeoutMs: 30_000 },
+    ...{ host, port, app, logger, metrics, maxConnections: 10_000, requestTimeoutMs: 30_000 },
     ...{ allowedHosts: ["*"], allowedOrigins: ["*"], corsHeaders: PREFLIGHT_HEADERS },
   });
   // Close immediately, because event streams never end on their own.

@@ -152,7 +152,16 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
   }
 
   const server = await startHttpServer({
-    ...{ host, port, tls, app, logger, maxConnections: 10_000 + held.limit, requestTimeoutMs: 30_000 },
+    ...{
+      host,
+      port,
+      tls,
+      app,
+      logger,
+      metrics,
+      maxConnections: 10_000 + held.limit,
+      requestTimeoutMs: 30_000,
+    },
     ...{ allowedHosts: ["*"], allowedOrigins, allowsOwnOrigin: true },
     corsHeaders: {
       // A wallet first tries to send cookies, and browsers log every rejected attempt.

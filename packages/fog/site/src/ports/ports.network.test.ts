@@ -178,7 +178,7 @@ async function startWaitingPort(view: () => number | undefined, ledger = view) {
     view,
     ledger,
     report: view,
-    heldMetrics: metrics,
+    limitMetrics: metrics,
     chainId: "local",
     clientSecrets: [bytesToHex(secret), bytesToHex(secondSecret)],
     isReady: () => true,

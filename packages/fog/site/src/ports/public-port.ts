@@ -28,7 +28,7 @@ const LEDGER_SERVICES = [FogKeyImageAPI, LedgerAPI, FogMerkleProofAPI, FogBlockA
 const GRACE_MS = 2_000;
 
 interface PublicPortOptions
-  extends Pick<ServerOptions, "listen" | "logger" | "metrics" | "heldMetrics" | "cors"> {
+  extends Pick<ServerOptions, "listen" | "logger" | "metrics" | "limitMetrics" | "cors"> {
   readonly report: FindPort;
   /** The responder id of the view and ledger servers must be this port's public address. */
   readonly view: FindPort;

@@ -3,6 +3,7 @@ import { getRequestListener, type HttpBindings, RequestError } from "@hono/node-
 import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { type Context, type Handler, Hono } from "hono";
 import { type Logger, silentLogger } from "../logger.ts";
+import { rejectForLackOfRoom, reserveBody, tryReserveBody } from "../server/unsent-responses.ts";
 import { errorLocation, HttpError } from "./http-error.ts";
 
 export interface HttpEnv {
@@ -53,16 +54,24 @@ export function sendJson(c: HttpContext, status: number, json: string): Response
 
 function write(response: ServerResponse, status: number, type: string, body: string | Uint8Array): void {
   const { req: request } = response;
-  response.writeHead(status, { "content-type": type, "content-length": Buffer.byteLength(body) });
+  const bytes = typeof body === "string" ? Buffer.from(body) : body;
+  // Any other method may have had an effect, such as a payment, which a client would repeat after a rejection.
+  const reserved = request.method === "GET" ? tryReserveBody(response, bytes) : reserveBody(response, bytes);
+  if (reserved === undefined) {
+    rejectForLackOfRoom(response);
+    return;
+  }
+  response.writeHead(status, { "content-type": type, "content-length": bytes.length });
   const hasBody = () =>
     Number(request.headers["content-length"]) > 0 || "transfer-encoding" in request.headers;
-  if (request.complete || !hasBody()) return void response.end(body);
+  if (request.complete || !hasBody()) return void reserved.end();
   // Do not end the response yet. That may close the connection, and a client that is still sending would see a broken
   // pipe instead of the rejection.
-  response.write(body);
-  const timer = setTimeout(() => response.end(), DISCARD_BODY_MS);
+  const written = reserved.write();
+  const end = () => void written.then(() => response.end());
+  const timer = setTimeout(end, DISCARD_BODY_MS);
   response.once("close", () => clearTimeout(timer));
-  request.on("data", () => timer.refresh()).once("end", () => response.end());
+  request.on("data", () => timer.refresh()).once("end", end);
 }
 
 /** Maps each listener that `routeListener` created to its original route handler. */

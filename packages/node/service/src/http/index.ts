@@ -1,4 +1,5 @@
 export { RESPONSE_ALREADY_SENT as RESPONSE_SENT } from "@hono/node-server/utils/response";
+export { reserveBody } from "../server/unsent-responses.ts";
 export {
   type HttpApp,
   type HttpContext,

@@ -1,11 +1,13 @@
 import { createServer, type IncomingMessage, type Server, type ServerOptions, STATUS_CODES } from "node:http";
 import { createServer as createTlsServer } from "node:https";
-import { type AddressInfo, isIPv6 } from "node:net";
+import { type AddressInfo, isIPv6, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import { ServiceError } from "../error.ts";
 import { type Logger, silentLogger } from "../logger.ts";
 import { connectionGuard } from "../resources/connection-guard.ts";
+import { IDLE_CONNECTION_MS } from "../server/idle-connections.ts";
 import { type TlsFiles, TlsFileWatcher } from "../server/tls-files.ts";
+import { type UnsentResponseOptions, UnsentResponses } from "../server/unsent-responses.ts";
 import { type HttpApp, nodeListener, sendError } from "./app.ts";
 import { corsWriter } from "./cors.ts";
 import { errorLocation, HttpError } from "./http-error.ts";
@@ -14,7 +16,7 @@ import { type RequestPolicy, type RequestPolicyOptions, requestPolicy } from "./
 /** Takes over a connection, as a WebSocket server does. */
 export type UpgradeListener = (request: IncomingMessage, socket: Duplex, head: Buffer) => unknown;
 
-export interface HttpServerOptions extends RequestPolicyOptions {
+export interface HttpServerOptions extends RequestPolicyOptions, UnsentResponseOptions {
   readonly host: string;
   /** The port to listen on. 0 selects a free port. */
   readonly port: number;
@@ -33,7 +35,6 @@ export interface HttpServerOptions extends RequestPolicyOptions {
   readonly maxConnections?: number | undefined;
   /** The time in which a whole request must arrive. Responses may take longer. Default: 60 s. */
   readonly requestTimeoutMs?: number | undefined;
-  readonly logger?: Logger | undefined;
 }
 
 export interface HttpServer extends AsyncDisposable {
@@ -48,11 +49,6 @@ export interface HttpServer extends AsyncDisposable {
 
 const HEADERS_TIMEOUT_MS = 10_000;
 const MAX_HEADER_BYTES = 16 * 1024;
-/**
- * How long an idle connection stays open. This must exceed the time for which clients and load balancers reuse an idle
- * connection (up to 60 s), because they do not retry a POST that is sent just as the server closes the connection.
- */
-const KEEP_ALIVE_MS = 75_000;
 const GRACE_MS = 10_000;
 
 const DEFAULT_HOST_POLICY = requestPolicy({ allowedOrigins: ["*"] });
@@ -75,21 +71,23 @@ export async function startHttpServer(options: HttpServerOptions): Promise<HttpS
   const upgradeOf = ({ url = "", headers }: IncomingMessage) =>
     /^h2c?$/i.test(headers.upgrade ?? "") ? undefined : upgrades.get(routePath(url));
   const sockets = new Set<Duplex>();
+  const unsent = new UnsentResponses(options);
 
   const settings: ServerOptions = {
     requestTimeout: requestTimeoutMs,
     headersTimeout: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs),
     connectionsCheckingInterval: Math.min(HEADERS_TIMEOUT_MS, requestTimeoutMs) / 2,
-    keepAliveTimeout: KEEP_ALIVE_MS,
+    keepAliveTimeout: IDLE_CONNECTION_MS,
     maxHeaderSize: MAX_HEADER_BYTES,
     shouldUpgradeCallback: (request) => upgradeOf(request) !== undefined,
   };
   const server = tls === undefined ? createServer(settings) : createHttpsServer(settings, tls, logger);
   server.maxConnections = options.maxConnections ?? 1000;
   connectionGuard.protect(server, logger);
-  server.on(tls === undefined ? "connection" : "secureConnection", (socket: Duplex) =>
-    hostPolicies.set(socket, hostPolicy),
-  );
+  server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) => {
+    hostPolicies.set(socket, hostPolicy);
+    unsent.watch(socket);
+  });
   server.on("connection", (socket) => {
     sockets.add(socket);
     socket.once("close", () => sockets.delete(socket));

@@ -13,6 +13,7 @@ import { utf8 } from "@mobilecoin-ts/crypto";
 import { type Codec, f, message } from "@mobilecoin-ts/wire";
 import { nodeHeaders } from "../web-headers.ts";
 import { isCompressed } from "./request-encodings.ts";
+import { NO_ROOM_MESSAGE, tryReserveBody } from "./unsent-responses.ts";
 
 /*
  * The HTTP protocol that mobile clients use (07 section 2.12): a POST request with one protobuf or JSON message, and a response
@@ -97,12 +98,18 @@ export function sendGatewayResult(
   const isError = result instanceof ConnectError;
   const metadata = isError ? new Headers([...(header ?? []), ...result.metadata]) : header;
   const { status, body } = isError ? translateError(result, "protobuf") : { status: 200, body: result };
+  const reserved = tryReserveBody(response, body);
+  if (reserved === undefined) {
+    sendGatewayResult(response, new ConnectError(NO_ROOM_MESSAGE, Code.ResourceExhausted), header);
+    return;
+  }
   const headers = metadata
     ? nodeHeaders(gatewayHeaders(metadata, "protobuf"))
     : { "content-type": CONTENT_TYPES.protobuf };
   response.statusCode = status;
   for (const [name, value = ""] of Object.entries(headers)) response.setHeader(name, value);
-  response.end(body);
+  response.setHeader("content-length", body.length);
+  void reserved.end();
 }
 
 function formatNamed(types: string | null | undefined): Format | undefined {

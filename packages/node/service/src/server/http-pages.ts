@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Http2ServerResponse } from "node:http2";
 import type { Logger } from "../logger.ts";
+import { reserveBody } from "./unsent-responses.ts";
 
 export interface HttpAnswer {
   readonly status: number;
@@ -80,5 +81,7 @@ export function sendAnswer(response: ServerResponse | Http2ServerResponse, reply
   };
   response.statusCode = reply.status;
   for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
-  response.end(reply.body);
+  const body = Buffer.from(reply.body);
+  response.setHeader("content-length", body.length);
+  void reserveBody(response, body).end();
 }

@@ -9,11 +9,7 @@ import {
   createContextValues,
   type Interceptor,
 } from "@connectrpc/connect";
-import {
-  rejectInvalidNodeRequest,
-  universalRequestFromNodeRequest,
-  universalResponseToNodeResponse,
-} from "@connectrpc/connect-node";
+import { rejectInvalidNodeRequest, universalRequestFromNodeRequest } from "@connectrpc/connect-node";
 import type { Logger } from "../logger.ts";
 import { type Admission, rejectionOf, sendRejection } from "./admission.ts";
 import { readRequests, withDeferredDecoding } from "./api-requests.ts";
@@ -35,6 +31,7 @@ import { rawHeadersKey } from "./raw-headers.ts";
 import { requestCompressions, setEncodingHeaders } from "./request-encodings.ts";
 import { countedBody, RequestMemory } from "./request-memory.ts";
 import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-timeouts.ts";
+import { sendLibraryResponse } from "./send-library-response.ts";
 import { UnaryCalls } from "./unary-calls.ts";
 
 type Request = IncomingMessage | Http2ServerRequest;
@@ -183,7 +180,7 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     (isGateway ? handleGatewayCall(limited, counted) : limited(counted))
       .then((responded) => {
         if (isGrpcCall(request) && responded.header !== undefined) setEncodingHeaders(responded.header);
-        return universalResponseToNodeResponse(responded, response);
+        return sendLibraryResponse(request, response, responded);
       })
       .catch((reason: unknown) => {
         const error = ConnectError.from(reason);

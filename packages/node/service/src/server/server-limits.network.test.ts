@@ -1,8 +1,9 @@
+import { once } from "node:events";
 import { type ClientHttp2Session, constants, connect as http2Connect } from "node:http2";
 import { Code } from "@connectrpc/connect";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { beginPing, closed, DATA, failureOf, testServers, until } from "../testing/test-servers.ts";
 
 const { cleanups, clientOf, dial, serve } = testServers();
@@ -163,6 +164,39 @@ describe("limits", () => {
     await sleep(700);
     socket.write(body);
     await expect.poll(() => received.match(/200 OK/g)).toHaveLength(2);
+  });
+
+  describe("after a response over HTTP/1.1", () => {
+    const request = "GET / HTTP/1.1\r\nhost: a\r\n\r\n";
+
+    test("a connection outlasts a load balancer's 60 seconds, but not 75", async () => {
+      const socket = dial(await serve());
+      vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+      cleanups.push(() => vi.useRealTimers());
+      for (const idleMs of [70_000, 70_000, 75_000]) {
+        socket.write(request);
+        await once(socket, "data");
+        vi.advanceTimersByTime(idleMs);
+      }
+      await closed(socket);
+    });
+
+    test.for(["with the previous request", "later"])(
+      "partial headers that arrive %s have only the header timeout",
+      async (when) => {
+        const socket = dial(await serve({ handshakeTimeoutMs: 500 }));
+        // This stops the idle timer, but not the timers inside Node.js.
+        vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+        cleanups.push(() => vi.useRealTimers());
+        const partial = "GET / HTTP/1.1\r\nx: ";
+        socket.write(when === "later" ? request : request + partial);
+        await once(socket, "data");
+        if (when === "later") socket.write(partial);
+        const trickle = setInterval(() => socket.write("x"), 100);
+        cleanups.push(() => clearInterval(trickle));
+        await closed(socket);
+      },
+    );
   });
 
   test("closes the connection of a peer that stops acknowledging pings", async () => {

@@ -21,9 +21,11 @@ import { callObserver } from "./call-observer.ts";
 import { type CorsPolicy, normalizeCors } from "./cors.ts";
 import { HeldRequests } from "./held-requests.ts";
 import type { HttpAnswer } from "./http-pages.ts";
+import { ANNOUNCED_IDLE_MS, IDLE_CONNECTION_MS } from "./idle-connections.ts";
 import type { MessageStreamHandler } from "./message-streams.ts";
 import { createRpcHandler } from "./rpc-handler.ts";
 import { type TlsFiles, TlsFileWatcher } from "./tls-files.ts";
+import { type UnsentResponseOptions, UnsentResponses } from "./unsent-responses.ts";
 
 /** The default request size limit of the reference's gRPC library (04 section 2.8). */
 export const DEFAULT_MAX_REQUEST_BYTES = 4 * 1024 * 1024;
@@ -45,7 +47,7 @@ export interface ListenAddress {
   readonly kind?: ServiceKind;
 }
 
-export interface ServerOptions {
+export interface ServerOptions extends Pick<UnsentResponseOptions, "maxUnsentBytes"> {
   /**
    * The address to listen on. If a URI has a TLS scheme, its `tls-chain` and `tls-key` parameters specify the
    * certificate files.
@@ -54,8 +56,8 @@ export interface ServerOptions {
   readonly routes: (router: ConnectRouter) => void;
   readonly logger?: Logger;
   readonly metrics?: MetricsRegistry;
-  /** @internal The registry for held requests, for a relay whose other calls are counted by its backends. */
-  readonly heldMetrics?: MetricsRegistry;
+  /** @internal The registry for held requests and unsent responses, for a server whose calls are counted elsewhere. */
+  readonly limitMetrics?: MetricsRegistry;
   /** The web origins that may call the server. Defaults to none. */
   readonly cors?: CorsPolicy;
   /** Checks the headers of every request except CORS preflights, in every protocol, before its body is read. */
@@ -112,6 +114,13 @@ export interface RunningServer extends AsyncDisposable {
  */
 const CONNECTION_WINDOW = DEFAULT_MAX_REQUEST_BYTES;
 
+/**
+ * Disables Node.js's memory limit for an HTTP/2 connection, in megabytes. At that limit, it rejects every new stream, which
+ * behind a proxy means every user. No finite value is safe, because Node.js 26.0 keeps counting the unsent data of a canceled
+ * stream. `UnsentResponses` bounds the responses instead, and each stream's window bounds its unread request data.
+ */
+const UNLIMITED_SESSION_MEMORY = 2 ** 32 - 1;
+
 const HTTP2_PREFACE = "PRI * HTTP/2.0\r\n";
 const DEFAULT_GRACE_MS = 5_000;
 /** The age at which a draining server closes an HTTP/2 connection. Each closure refuses the calls that are on their way. */
@@ -141,7 +150,8 @@ class RpcServer implements RunningServer {
   readonly #shutdown = new AbortController();
   readonly #watcher: TlsFileWatcher | undefined;
   readonly #handshakeTimeoutMs: number;
-  /** The header timeouts of connections that have no request in progress and are not (yet) known to be HTTP/2. */
+  readonly #unsent: UnsentResponses;
+  /** The timeouts of connections that have no request in progress and are not (yet) known to be HTTP/2. */
   readonly #headerTimers = new Map<Socket, NodeJS.Timeout>();
   #port = 0;
   #closing: Promise<void> | undefined;
@@ -153,9 +163,9 @@ class RpcServer implements RunningServer {
     const requestTimeoutMs = options.requestTimeoutMs ?? 60_000;
     const maxHeaderSize = options.maxHeaderBytes ?? DEFAULT_MAX_HEADER_BYTES;
     const maxStreams = options.maxStreamsPerConnection ?? DEFAULT_MAX_STREAMS_PER_CONNECTION;
-    const held = options.holdsRequests
-      ? new HeldRequests({ metrics: options.heldMetrics ?? options.metrics })
-      : undefined;
+    const metrics = options.limitMetrics ?? options.metrics;
+    const held = options.holdsRequests ? new HeldRequests({ metrics }) : undefined;
+    this.#unsent = new UnsentResponses({ ...options, metrics });
     this.#closeStarted.signal.addEventListener("abort", () => held?.close());
     const { onRequest, onStream } = createRpcHandler({
       routes: options.routes,
@@ -181,7 +191,16 @@ class RpcServer implements RunningServer {
     const lastResponses = new WeakMap<Socket, object>();
     // Without an "upgrade" listener, Node.js ignores an offer such as `Upgrade: h2c` and serves the request.
     this.#http1 = createHttp1Server(
-      { maxHeaderSize, keepAliveTimeout: this.#handshakeTimeoutMs },
+      {
+        keepAliveTimeout: ANNOUNCED_IDLE_MS,
+        keepAliveTimeoutBuffer: IDLE_CONNECTION_MS - ANNOUNCED_IDLE_MS,
+        maxHeaderSize,
+        // Node.js measures this from a request's first byte, so it also limits the headers that end an idle period.
+        headersTimeout: this.#handshakeTimeoutMs,
+        connectionsCheckingInterval: Math.ceil(this.#handshakeTimeoutMs / 20),
+        // `enforceRequestTimeout` limits the body.
+        requestTimeout: 0,
+      },
       (request, response) => {
         // Node.js sets `request.socket` to null if the request is destroyed while it is being read.
         const { socket } = request;
@@ -191,7 +210,7 @@ class RpcServer implements RunningServer {
           // The next request can arrive before this event, and must not inherit a header timeout.
           if (lastResponses.get(socket) !== response) return;
           lastResponses.delete(socket);
-          this.#expectHeaders(socket);
+          this.#expectHeaders(socket, IDLE_CONNECTION_MS);
         });
         if (this.#closing !== undefined || options.isDraining?.()) response.setHeader("connection", "close");
         onRequest(request, response);
@@ -206,12 +225,14 @@ class RpcServer implements RunningServer {
         initialWindowSize: 1024 * 1024,
         enablePush: false,
       },
+      maxSessionMemory: UNLIMITED_SESSION_MEMORY,
       maxSessionInvalidFrames: 100,
       maxSessionRejectedStreams: 100,
     });
     // This server never listens. It only creates request objects for the streams that need them.
     const requests = createHttp2Server(onRequest);
     this.#http2.on("stream", (stream: ServerHttp2Stream, headers, flags, rawHeaders) => {
+      this.#unsent.watch(stream);
       if (!onStream(stream, headers, rawHeaders)) requests.emit("stream", stream, headers, flags, rawHeaders);
     });
     this.#http2.on("session", (session) => this.#watchSession(session, options));
@@ -282,6 +303,8 @@ class RpcServer implements RunningServer {
     });
     this.#front.removeAllListeners("error");
     this.#front.on("error", (error) => this.#logger.error({ err: error }, "listener failed"));
+    // The HTTP/1.1 server gets its connections from `#front`, and enforces `headersTimeout` only after this event.
+    this.#http1.emit("listening");
     this.#port = this.port;
     this.#logger.info({ uri: String(this.uri) }, "listening");
   }
@@ -314,6 +337,7 @@ class RpcServer implements RunningServer {
     await closed;
     // The listener closes once all sockets are destroyed, which is just before they emit their own events.
     this.#sockets.clear();
+    this.#http1.close();
     clearTimeout(cutOff);
     this.#shutdown.abort();
   }
@@ -353,6 +377,7 @@ class RpcServer implements RunningServer {
 
   #serveHttp1(socket: Socket): void {
     this.#expectHeaders(socket);
+    this.#unsent.watch(socket);
     this.#http1.emit("connection", socket);
     socket.resume();
   }
@@ -362,13 +387,13 @@ class RpcServer implements RunningServer {
     this.#headerTimers.delete(socket);
   }
 
-  #expectHeaders(socket: Socket): void {
+  #expectHeaders(socket: Socket, timeoutMs = this.#handshakeTimeoutMs): void {
     this.#stopExpecting(socket);
     if (socket.destroyed) return;
     if (this.#closing !== undefined) return void socket.end();
     this.#headerTimers.set(
       socket,
-      setTimeout(() => socket.destroy(), this.#handshakeTimeoutMs),
+      setTimeout(() => socket.destroy(), timeoutMs),
     );
   }
 

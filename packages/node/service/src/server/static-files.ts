@@ -5,6 +5,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import { extname, join, normalize } from "node:path";
 import { LruMap } from "@mobilecoin-ts/runtime";
 import { compress, preferredEncoding } from "./content-encoding.ts";
+import { rejectForLackOfRoom, tryReserveBody } from "./unsent-responses.ts";
 
 const TYPES: Readonly<Record<string, string>> = {
   ".css": "text/css; charset=utf-8",
@@ -77,7 +78,13 @@ export function staticFiles(
       body = await compressed;
       response.setHeader("content-encoding", encoding);
     }
-    response.writeHead(200, { "content-type": type, "content-length": body.length }).end(body);
+    const reserved = tryReserveBody(response, body);
+    if (reserved === undefined) {
+      rejectForLackOfRoom(response);
+      return true;
+    }
+    response.writeHead(200, { "content-type": type, "content-length": body.length });
+    void reserved.end();
     return true;
   };
 }

@@ -38,6 +38,7 @@ import { ACCEPTED_ENCODINGS } from "./request-encodings.ts";
 import type { RequestMemory } from "./request-memory.ts";
 import { closeAfterResponse, dropOversizedTimeout, enforceRequestTimeout } from "./request-timeouts.ts";
 import { UnaryCall } from "./unary-call.ts";
+import { NO_ROOM_MESSAGE, tryReserveBody } from "./unsent-responses.ts";
 
 export interface UnaryCallsOptions {
   readonly logger: Logger;
@@ -234,30 +235,37 @@ export class UnaryCalls {
   }
 }
 
-/** Sends a response, and frees `message`. It is undefined if the trailers report an error. */
-function send(stream: ServerHttp2Stream, call: UnaryCall, message: Uint8Array | undefined): void {
+/** Sends a response, and frees `message`. */
+function send(stream: ServerHttp2Stream, call: UnaryCall, message: Uint8Array): void {
   if (stream.destroyed) return;
+  const frame = grpcFrame(message);
+  releaseBytes(message);
+  const body = tryReserveBody(stream, frame);
+  if (body === undefined) {
+    sendFailure(stream, call, new ConnectError(NO_ROOM_MESSAGE, Code.ResourceExhausted));
+    return;
+  }
+  respond(stream, call, TRAILERS);
+  void body.end().then((isWritten) => {
+    // After a failure or a cancellation, the socket can still be reading part of the frame.
+    if (isWritten) releaseBytes(frame);
+  });
+}
+
+function sendFailure(stream: ServerHttp2Stream, call: UnaryCall, reason: unknown): void {
+  if (stream.destroyed) return;
+  setTrailerStatus(call.responseTrailer, toPublicError(reason));
+  respond(stream, call);
+  stream.end();
+}
+
+/** Sends a call's headers, and arranges for its trailers and `status` to follow the body. */
+function respond(stream: ServerHttp2Stream, call: UnaryCall, status?: OutgoingHttpHeaders): void {
   const { writtenHeader, writtenTrailer } = call;
   const headers = writtenHeader === undefined ? HEADERS : { ...nodeHeaders(writtenHeader), ...HEADERS };
   const trailers = writtenTrailer === undefined ? {} : nodeHeaders(writtenTrailer);
   stream.respond(headers, { waitForTrailers: true });
-  stream.once("wantTrailers", () =>
-    stream.sendTrailers(message === undefined ? trailers : { ...trailers, ...TRAILERS }),
-  );
-  if (message !== undefined) {
-    const frame = grpcFrame(message);
-    releaseBytes(message);
-    stream.write(frame, (error) => {
-      // After a failure or a cancellation, which reports no error, the socket can still be reading part of the frame.
-      if (!error && !stream.closed && !stream.destroyed) releaseBytes(frame);
-    });
-  }
-  stream.end();
-}
-
-function sendFailure(stream: ServerHttp2Stream, call: UnaryCall, reason: unknown): void {
-  setTrailerStatus(call.responseTrailer, toPublicError(reason));
-  send(stream, call, undefined);
+  stream.once("wantTrailers", () => stream.sendTrailers({ ...trailers, ...status }));
 }
 
 /** Hides the details of an unexpected error from the client. */

@@ -123,7 +123,7 @@ async function startHost(run: Run): Promise<void> {
     cors: site.cors,
     chainId: site.chain.id,
     clientSecrets: site.clientSecrets,
-    heldMetrics: parts,
+    limitMetrics: parts,
     report: () => parts.readState("report").port,
     view: () => parts.readState("view").port,
     ledger: () => parts.readState("ledger").port,

@@ -36,6 +36,7 @@ export function listenForPeers(parts: NodeParts, consensus: Consensus): Promise<
   return startServer({
     listen: options.peerListenUri,
     logger,
+    limitMetrics: options.metrics,
     interceptors: [serviceMetrics(options.metrics, SERVICE)],
     messageStreams: new Map([[CONSENSUS_STREAM, streamedConsensusMsg(messages, parts.metrics)]]),
     routes: (router) => {
@@ -86,6 +87,7 @@ export function listenForClients(
   return startServer({
     listen: options.clientListenUri,
     logger,
+    limitMetrics: options.metrics,
     ...(cors === undefined ? {} : { cors }),
     interceptors: [serviceMetrics(options.metrics, SERVICE), ...(clientInterceptors ?? [])],
     routes: (router) => {

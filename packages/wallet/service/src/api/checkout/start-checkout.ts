@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { CodedError } from "@mobilecoin-ts/runtime";
-import type { Logger } from "@mobilecoin-ts/service";
+import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import {
   type HttpContext,
   type HttpServer,
@@ -44,6 +44,7 @@ interface CheckoutOptions extends CheckoutSettings {
   readonly chainId: string;
   readonly tokens: PageContext["tokens"];
   readonly logger: Logger;
+  readonly metrics?: MetricsRegistry;
 }
 
 /** The age of the deposits above which a page hides its code. A healthy service queries the network every 2 seconds. */
@@ -63,7 +64,7 @@ const allow = (source: string) => `'sha256-${createHash("sha256").update(source)
  * @throws ServiceError `Listen`, or WalletServiceError `InvalidArgument` if a URL is invalid.
  */
 export async function startCheckout(invoices: Invoices, options: CheckoutOptions): Promise<HttpServer> {
-  const { host = "127.0.0.1", port, chainId, shopName, publicUrl, walletUrl, logger } = options;
+  const { host = "127.0.0.1", port, chainId, shopName, publicUrl, walletUrl, logger, metrics } = options;
   const baseUrl = siteUrl.regex(/^[^?#]*$/, "must have no query or fragment");
   requireUrl("public checkout URL (--checkout-url)", baseUrl, publicUrl);
   requireUrl("web wallet URL (--checkout-wallet-url)", siteUrl, walletUrl);
@@ -104,7 +105,15 @@ export async function startCheckout(invoices: Invoices, options: CheckoutOptions
   });
   app.get("*", (c) => sendNotice(c, "missing"));
   // Browsers send an origin when they fetch a font. Another site learns nothing without an invoice's id.
-  return startHttpServer({ host, port, app, logger, allowedOrigins: ["*"], acceptsAnyHost: () => true });
+  return startHttpServer({
+    host,
+    port,
+    app,
+    logger,
+    metrics,
+    allowedOrigins: ["*"],
+    acceptsAnyHost: () => true,
+  });
 }
 
 function requireUrl(name: string, schema: z.ZodType<string>, url: string | undefined): void {

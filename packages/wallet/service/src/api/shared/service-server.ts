@@ -1,5 +1,5 @@
 import type { RequestListener } from "node:http";
-import type { Logger } from "@mobilecoin-ts/service";
+import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { type HttpServer, type HttpServerOptions, startHttpServer } from "@mobilecoin-ts/service/http";
 
 /** Request listeners by method and path, such as `GET /health`. */
@@ -22,11 +22,19 @@ export interface ServiceServerOptions {
    */
   readonly allowedHosts?: readonly string[];
   readonly logger?: Logger;
+  readonly metrics?: MetricsRegistry;
 }
 
 /** Starts one of the wallet service's HTTP servers. @throws ServiceError `Listen`, `AccessPolicy` */
 export async function startServiceServer(
-  { host = "127.0.0.1", port = 9090, allowedOrigins, allowedHosts = [], logger }: ServiceServerOptions,
+  {
+    host = "127.0.0.1",
+    port = 9090,
+    allowedOrigins,
+    allowedHosts = [],
+    logger,
+    metrics,
+  }: ServiceServerOptions,
   served: Pick<HttpServerOptions, "app" | "upgrades" | "acceptsAnyHost">,
 ): Promise<HttpServer> {
   // Also allow the host name that the server listens on, because it is part of the server's own URL.
@@ -37,6 +45,7 @@ export async function startServiceServer(
     allowedOrigins,
     allowedHosts: hosts,
     logger,
+    metrics,
     ...served,
   });
   logger?.info({ host, port: server.port }, "the wallet service is listening");

@@ -63,6 +63,7 @@ export async function serveEngine(
         chainId: facts.chainId ?? "",
         tokens: engine.network.tokens,
         logger,
+        metrics,
       }),
     );
     invoices.checkoutUrl = options.checkout.publicUrl?.replace(/\/+$/, "") ?? checkout.url;

@@ -93,7 +93,7 @@ export async function serveMobilecoind(options: ServedParts, keep: (server: Serv
   const json =
     mobilecoindJson &&
     (await start("json", () =>
-      startMobilecoindJson({ ...shared, ...known(mobilecoindJson), client, isLedgerOnly }),
+      startMobilecoindJson({ ...shared, ...known(mobilecoindJson), client, isLedgerOnly, metrics }),
     ));
   return { mobilecoindUri: grpc?.uri, mobilecoindJsonUrl: json?.url };
 }

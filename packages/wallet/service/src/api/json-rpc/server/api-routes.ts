@@ -4,6 +4,7 @@ import {
   RESPONSE_SENT,
   readText,
   requireJsonType,
+  reserveBody,
   sendJson,
   sendText,
 } from "@mobilecoin-ts/service/http";
@@ -16,9 +17,6 @@ import { helpText, openRpcDocument } from "../description.ts";
 
 /** The maximum size of a request body, which is enough for the key images of 100,000 outputs. */
 const MAX_BODY_BYTES = 32 * 1024 * 1024;
-
-/** A client is disconnected if it accepts no part of a long response for this time. */
-const STALL_MS = 60_000;
 
 /** Adds the routes of one API version: calls by POST, and its help and OpenRPC document by GET. */
 export function addApiRoutes(app: HttpApp, path: string, api: JsonRpcApi, version: string): void {
@@ -54,17 +52,7 @@ export function addApiRoutes(app: HttpApp, path: string, api: JsonRpcApi, versio
 async function sendChunks(response: ServerResponse, chunks: JsonText): Promise<void> {
   response.writeHead(200, { "content-type": "application/json" });
   for await (const chunk of chunks) {
-    if (response.destroyed) return;
-    const stalled = setTimeout(() => response.destroy(), STALL_MS);
-    await new Promise<void>((resolve) => {
-      const resume = () => {
-        response.off("close", resume);
-        resolve();
-      };
-      response.on("close", resume).write(chunk, resume);
-    });
-    clearTimeout(stalled);
-    if (response.destroyed) return;
+    if (!(await reserveBody(response, Buffer.from(chunk)).write())) return;
   }
   response.end();
 }
