@@ -61,7 +61,7 @@ export const TIER_NEEDS: Readonly<Record<Tier, readonly Requirement[]>> = {
   unit: ["OpenSSL"],
   slow: ["OpenSSL", "lmdb-utils", "ansible-lint"],
   upstream: [],
-  network: ["Helm 4", "Prometheus", "Alertmanager", "nginx", "OpenSSL", "user namespaces"],
+  network: ["Helm 4", "Prometheus", "Alertmanager", "nginx", "Caddy", "OpenSSL", "user namespaces"],
   postgres: ["PostgreSQL", "PgBouncer", "OpenSSL"],
   browser: ["Chromium"],
   long: [

@@ -36,11 +36,11 @@ Keep ${files.token} secret, and store a copy elsewhere. Every new or replacement
 No backup has it, it cannot be replaced, and you need it only once a year: mobilecoin fog renew --root-key FILE`);
   }
   if (useTls && listen.tls === undefined) {
-    paragraphs.push(`The public port has no TLS certificate, so run Caddy in front of it with this Caddyfile:
-
-  ${port === 443 ? host : address} {
-    reverse_proxy h2c://${isWildcard(listen.host) ? LOOPBACK : listen.host}:${listen.port}
-  }`);
+    const upstream = `${isWildcard(listen.host) ? LOOPBACK : listen.host}:${listen.port}`;
+    paragraphs.push(
+      "The public port has no TLS certificate, so run Caddy in front of it with this Caddyfile:",
+      formatCaddyfile(port === 443 ? host : address, upstream),
+    );
   }
   const tlsWarning = listen.tls && findTlsWarning(listen.tls.chainFile, host);
   if (tlsWarning !== undefined) paragraphs.push(tlsWarning);
@@ -55,6 +55,13 @@ No backup has it, it cannot be replaced, and you need it only once a year: mobil
     );
 
   return [...paragraphs, `Next: ${formatStartCommand(files.directory)}`].join("\n\n");
+}
+
+/** Returns an indented Caddyfile that terminates TLS for `site`, and forwards all protocols to the public port. */
+export function formatCaddyfile(site: string, upstream: string): string {
+  return `  ${site} {
+    reverse_proxy h2c://${upstream}
+  }`;
 }
 
 function formatStartCommand(directory: string): string {
