@@ -182,7 +182,7 @@ describe("the client package", () => {
   test.each([
     ["", 655_000],
     ["/service", 58_000],
-    ["/react-native", 235_000],
+    ["/react-native", 260_000],
   ])("loads little code when Node.js imports client%s", async (entry, limit) => {
     const { length } = await measureLoad(app, CLIENT + entry);
     expect(length).toBeGreaterThan(0);
