@@ -6,7 +6,7 @@ export interface VerdictRow {
 }
 
 /** Returns the codes of an error and its causes, outermost first. */
-function codesOf(error: unknown): string[] {
+export function codesOf(error: unknown): string[] {
   if (!(error instanceof Error) || !("code" in error)) return [];
   return [String(error.code), ...codesOf(error.cause)];
 }
