@@ -1,8 +1,18 @@
 import { X509Certificate } from "node:crypto";
-import { accessSync, constants, existsSync, readFileSync, type Stats, statfsSync, statSync } from "node:fs";
-import { dirname } from "node:path";
+import {
+  accessSync,
+  constants,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  type Stats,
+  statfsSync,
+  statSync,
+} from "node:fs";
+import { basename, dirname, join } from "node:path";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { isAccessibleToOthers } from "@mobilecoin-ts/runtime/permissions";
 import { checkKeyPair } from "@mobilecoin-ts/service";
 import type { Advice } from "../../health/advice.ts";
@@ -21,6 +31,23 @@ const MIN_FREE_BYTES = 1_000_000_000;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/;
 /** The maximum size of a PEM file. A larger file cannot be a key or a certificate. */
 const MAX_PEM_BYTES = 1_000_000;
+
+/**
+ * Checks that a server can examine a path, its parents, its entries and the files that extend its name, such as a sealed
+ * key's votes. Returns whether it can. A link to a volume that is not mounted stops a server.
+ */
+export function checkLinks(findings: Findings, about: string, path: string): boolean {
+  const listEntries = (directory: string) =>
+    statOf(directory)?.isDirectory() && mayAccess(directory, constants.R_OK) ? readdirSync(directory) : [];
+  const examine = () => {
+    for (let parent = path; dirname(parent) !== parent; parent = dirname(parent)) pathExists(parent);
+    for (const entry of listEntries(path)) pathExists(join(path, entry));
+    for (const entry of listEntries(dirname(path)))
+      if (entry.startsWith(`${basename(path)}.`)) pathExists(join(dirname(path), entry));
+    return true;
+  };
+  return findings.trying(about, examine, "correct the path or its permissions") === true;
+}
 
 /** Checks a file that a server reads. If `mayBeMissing` is true, the server creates the file on first start. */
 export function checkFile(findings: Findings, about: string, path: string, mayBeMissing: boolean): void {

@@ -6,7 +6,7 @@ import type { Command, Option } from "commander";
 import { userPath } from "../../core/user-path.ts";
 import { isRequired } from "../../options/required-options.ts";
 import { type EnclaveOptions, findManifest } from "../../server/enclave-options.ts";
-import { checkDirectory, checkFile, checkTlsFiles } from "./check-files.ts";
+import { checkDirectory, checkFile, checkLinks, checkTlsFiles } from "./check-files.ts";
 import type { Findings } from "./findings.ts";
 import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
 
@@ -70,6 +70,7 @@ async function checkPath(
   if (kind === undefined) return;
   const path = userPath(value);
   findings.checked(`${name} ${path}`);
+  if (!checkLinks(findings, name, path)) return;
   const isLedger = name === "--ledger-path" || READ_ONLY_LEDGERS.has(name);
   if (isLedger) {
     const isWriter = name === "--ledger-path" && server === "consensus-node";
