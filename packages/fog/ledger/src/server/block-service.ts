@@ -1,6 +1,8 @@
+import { setImmediate } from "node:timers/promises";
 import { fromBinary, type MessageInitShape } from "@bufbuild/protobuf";
 import { Code, ConnectError, type ConnectRouter } from "@connectrpc/connect";
 import type { BlockProvider, ProvidedBlock } from "@mobilecoin-ts/fog-blocks";
+import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Logger } from "@mobilecoin-ts/service";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { TxOutSchema } from "@mobilecoin-ts/wire/gen/external_pb";
@@ -18,6 +20,15 @@ const MAX_ANSWER_BYTES = 16 * 1024 * 1024;
 /** The number of blocks to read per batch. */
 const BLOCKS_AT_ONCE = 20;
 
+/** A response above this share of the maximum size waits for its turn, because each MiB takes about 0.1 s of CPU time. */
+const LARGE_SHARE = 1 / 16;
+
+/** The maximum number of large responses that are being built or are waiting. */
+const MAX_LARGE_ANSWERS = 32;
+
+/** The number of outputs after which other calls can run. */
+const OUTPUTS_PER_TURN = 1000;
+
 export interface BlockServiceOptions {
   readonly provider: BlockProvider;
   readonly admit: Admit;
@@ -31,6 +42,23 @@ export interface BlockServiceOptions {
  */
 export function addBlockService(router: ConnectRouter, options: BlockServiceOptions): void {
   const { provider, admit, log, maxAnswerBytes = MAX_ANSWER_BYTES } = options;
+  const turns = new TaskQueue();
+  let largeCount = 0;
+
+  /** Waits until no other large response is being built. Otherwise, a few requests would stall every user's calls. */
+  async function takeTurn(): Promise<Disposable> {
+    if (largeCount >= MAX_LARGE_ANSWERS) throw tooBusy();
+    largeCount++;
+    const [started, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    void turns.run(async () => {
+      started.resolve();
+      await ended.promise;
+      largeCount--;
+    });
+    await started.promise;
+    return { [Symbol.dispose]: () => ended.resolve() };
+  }
+
   router.service(FogBlockAPI, {
     getBlocks({ ranges }, context) {
       admit(context);
@@ -38,18 +66,33 @@ export function addBlockService(router: ConnectRouter, options: BlockServiceOpti
         const latest = await provider.latestBlock();
         const blocks: MessageInitShape<typeof BlockDataSchema>[] = [];
         let bytes = 0;
-        for (const indices of together(blocksIn(ranges, latest.index + 1n))) {
-          for (const provided of (await provider.blocks(indices)).blocks) {
-            if (provided === undefined) continue;
-            bytes += provided.txOuts.reduce((sum, { length }) => sum + length, 0);
-            if (bytes > maxAnswerBytes && blocks.length > 0) throw tooMuch(maxAnswerBytes);
-            blocks.push(blockToApi(provided));
+        let turn: Disposable | undefined;
+        try {
+          for (const indices of together(blocksIn(ranges, latest.index + 1n))) {
+            for (const provided of (await provider.blocks(indices)).blocks) {
+              if (provided === undefined) continue;
+              bytes += provided.txOuts.reduce((sum, { length }) => sum + length, 0);
+              if (bytes > maxAnswerBytes && blocks.length > 0) throw tooMuch(maxAnswerBytes);
+              if (bytes > maxAnswerBytes * LARGE_SHARE) turn ??= await takeTurn();
+              context.signal.throwIfAborted();
+              blocks.push(await blockToApi(provided));
+            }
+            if (turn !== undefined) await setImmediate();
           }
+        } finally {
+          turn?.[Symbol.dispose]();
         }
         return { blocks, numBlocks: latest.index + 1n, globalTxoCount: latest.cumulativeTxOutCount };
       });
     },
   });
+}
+
+function tooBusy(): ConnectError {
+  return new ConnectError(
+    "too many large requests for blocks are waiting; request fewer at a time, or retry later",
+    Code.ResourceExhausted,
+  );
 }
 
 function tooMuch(limit: number): ConnectError {
@@ -78,11 +121,19 @@ function* together(indices: Iterable<bigint>): Generator<readonly bigint[]> {
   if (some.length > 0) yield some;
 }
 
-function blockToApi({ block, txOuts, timestamp }: ProvidedBlock): MessageInitShape<typeof BlockDataSchema> {
+async function blockToApi({
+  block,
+  txOuts,
+  timestamp,
+}: ProvidedBlock): Promise<MessageInitShape<typeof BlockDataSchema>> {
+  const outputs = [];
+  for (const txOut of txOuts) {
+    if (outputs.push(fromBinary(TxOutSchema, txOut)) % OUTPUTS_PER_TURN === 0) await setImmediate();
+  }
   return {
     index: block.index,
     globalTxoCount: block.cumulativeTxOutCount,
-    outputs: txOuts.map((txOut) => fromBinary(TxOutSchema, txOut)),
+    outputs,
     timestamp: timestamp.timestamp,
     timestampResultCode: timestamp.code,
   };

@@ -1,4 +1,10 @@
-import { Code, type ConnectRouter, createClient, createRouterTransport } from "@connectrpc/connect";
+import {
+  Code,
+  ConnectError,
+  type ConnectRouter,
+  createClient,
+  createRouterTransport,
+} from "@connectrpc/connect";
 import { type BlockProvider, ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { requestChecks, silentLogger } from "@mobilecoin-ts/service";
 import { txOutFromApi } from "@mobilecoin-ts/transaction";
@@ -59,6 +65,38 @@ describe("blocks", () => {
     const request = (endBlock: bigint) => strict.getBlocks({ ranges: [{ startBlock: 1n, endBlock }] });
     expect((await request(2n)).blocks).toHaveLength(1);
     await expect(request(3n)).rejects.toMatchObject({ code: Code.ResourceExhausted });
+  });
+
+  test("are built one large response at a time, while small requests pass and a long queue is rejected", async () => {
+    const blocks: BlockProvider["blocks"] = async (indices) => {
+      const read = await provider.blocks(indices);
+      const enlarged = read.blocks.map((one) =>
+        one?.block.index === 0n ? { ...one, txOuts: Array(334).fill(one.txOuts).flat() } : one,
+      );
+      return { ...read, blocks: enlarged };
+    };
+    const latestBlock = () => provider.latestBlock();
+    const busy = createClient(
+      FogBlockAPI,
+      serving((router) =>
+        addBlockService(router, {
+          ...options,
+          maxAnswerBytes: 32_000,
+          provider: { ...provider, blocks, latestBlock },
+        }),
+      ),
+    );
+    const order: string[] = [];
+    const request = (startBlock: bigint, name: string) =>
+      busy.getBlocks({ ranges: [{ startBlock, endBlock: startBlock + 1n }] }).then(
+        () => order.push(name),
+        (error: unknown) => order.push(Code[ConnectError.from(error).code]),
+      );
+    await Promise.all([...Array.from({ length: 34 }, () => request(0n, "large")), request(1n, "small")]);
+    expect(order.slice(0, 3).sort()).toEqual(["ResourceExhausted", "ResourceExhausted", "small"]);
+    expect(order.slice(3)).toEqual(Array(32).fill("large"));
+    await request(0n, "later");
+    expect(order.at(-1)).toBe("later");
   });
 
   test("cannot be fetched with an oversized request or the wrong chain id", async () => {

@@ -107,7 +107,9 @@ test("lets other calls run during a long query, and limits repeated blocks", asy
 test("serves more than 2,000 blocks, unless they exceed 64 MiB", async () => {
   const query = (count: number) =>
     client.getBlocksData({ blocks: Array.from({ length: count }, (_, i) => BigInt(i)) });
-  expect((await query(2_500)).results).toHaveLength(2_500);
+  const [served, ...others] = await Promise.allSettled([query(2_500), query(2_500), query(2_000)]);
+  expect(served).toHaveProperty("value.results.length", 2_500);
+  expect(others).toMatchObject([{ reason: { rawMessage: /another long query/ } }, { status: "fulfilled" }]);
   await expect(query(100_001)).rejects.toThrow("at most 100000 items");
 
   const block = await ledger.block(1n);

@@ -1,4 +1,5 @@
 import { fromBinary } from "@bufbuild/protobuf";
+import { Code, ConnectError } from "@connectrpc/connect";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { blockSignatureCodec, encodeArchiveBlock } from "@mobilecoin-ts/ledger";
 import { txOutEquals, txOutFromApi } from "@mobilecoin-ts/transaction";
@@ -24,6 +25,22 @@ const MAX_REPEATED_OUTPUTS = 10_000;
 /** The limit of the size of the blocks in a response, unless the request has at most `MAX_LEDGER_ITEMS` of them. */
 const MAX_BLOCKS_MIB = 64;
 
+let hasLongQuery = false;
+
+/** Admits one query of more than `MAX_LEDGER_ITEMS` blocks at a time, which bounds their memory. */
+function startLongQuery(): Disposable {
+  if (hasLongQuery) {
+    const advice = `retry later, or request at most ${MAX_LEDGER_ITEMS} blocks`;
+    throw new ConnectError(`another long query is running; ${advice}`, Code.ResourceExhausted);
+  }
+  hasLongQuery = true;
+  return {
+    [Symbol.dispose]() {
+      hasLongQuery = false;
+    },
+  };
+}
+
 /** The methods that query any block or output in the ledger. */
 export const ledgerCalls = [
   call(rpc.getLedgerInfo, "read", async (_, daemon) => {
@@ -42,6 +59,8 @@ export const ledgerCalls = [
     return blockResponse(await from.ledger.block(findLatestIndex(from)));
   }),
   call(rpc.getBlocksData, "read", async ({ blocks }, daemon) => {
+    const isLong = blocks.length > MAX_LEDGER_ITEMS;
+    using _turn = isLong ? startLongQuery() : undefined;
     const from = daemon.requireEngine();
     const latest = await from.ledger.block(findLatestIndex(from));
     const results = [];
@@ -64,7 +83,7 @@ export const ledgerCalls = [
       if (block.data === undefined) throw blocksUnavailable();
       const bytes = encodeArchiveBlock(block.data);
       size += bytes.length;
-      if (blocks.length > MAX_LEDGER_ITEMS && size > MAX_BLOCKS_MIB * 2 ** 20)
+      if (isLong && size > MAX_BLOCKS_MIB * 2 ** 20)
         throw invalidArgument(
           "blocks",
           `exceed ${MAX_BLOCKS_MIB} MiB; request at most ${MAX_LEDGER_ITEMS} at a time`,
