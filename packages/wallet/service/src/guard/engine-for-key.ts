@@ -63,7 +63,10 @@ export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Pa
         provenTxOuts: (...args) => engine.network.provenTxOuts(...args),
         ...(engine.network.fogResolver && { fogResolver: engine.network.fogResolver.bind(engine.network) }),
         async propose(...args) {
-          requireUnrestricted(payer.currentKey(), "submit a transaction that was built elsewhere");
+          requireUnrestricted(
+            payer.currentKey(),
+            "submit a transaction that was built elsewhere, or claim a gift for an outside address",
+          );
           return engine.network.propose(...args);
         },
       } satisfies PaymentAccess;
