@@ -62,6 +62,10 @@ export class LiveBlocks implements BlockProvider {
     };
   }
 
+  async countTxOuts(indices: readonly bigint[]): Promise<number> {
+    return (await this.#provider.countTxOuts?.(indices)) ?? 0;
+  }
+
   timestamp(blockIndex: BlockIndex): Promise<BlockTimestamp> {
     return this.#provider.timestamp(blockIndex);
   }

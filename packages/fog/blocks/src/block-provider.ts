@@ -96,6 +96,8 @@ export interface BlockProvider extends AsyncDisposable {
   pendingBlockCount?(): Promise<bigint>;
   latestBlock(): Promise<Block>;
   blocks(indices: readonly bigint[]): Promise<ProvidedBlocks>;
+  /** @internal Returns the total number of outputs in existing blocks, without reading those outputs. */
+  countTxOuts?(indices: readonly bigint[]): Promise<number>;
   /** Returns only the key images and timestamps of blocks. Implement it if that is faster than `blocks`. */
   keyImages?(indices: readonly bigint[]): Promise<ProvidedKeyImages>;
   /** @internal Implements `readKeyImageRange` without an object per block. */

@@ -112,6 +112,14 @@ class LedgerBlocks implements BlockProvider {
     }));
   }
 
+  async countTxOuts(indices: readonly bigint[]): Promise<number> {
+    const countThrough = (index: bigint) =>
+      index < 0n ? 0n : this.#ledger.block(index).cumulativeTxOutCount;
+    return reading(() =>
+      Number(indices.reduce((sum, index) => sum + countThrough(index) - countThrough(index - 1n), 0n)),
+    );
+  }
+
   async keyImages(indices: readonly bigint[]): Promise<ProvidedKeyImages> {
     return this.#readEach(indices, (index) => this.#keyImagesOf(index));
   }

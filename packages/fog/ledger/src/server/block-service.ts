@@ -26,6 +26,9 @@ const LARGE_SHARE = 1 / 16;
 /** The maximum number of large responses that are being built or are waiting. */
 const MAX_LARGE_ANSWERS = 32;
 
+/** The approximate size of an encoded output. */
+const OUTPUT_BYTES = 256;
+
 /** The number of outputs after which other calls can run. */
 const OUTPUTS_PER_TURN = 1000;
 
@@ -42,6 +45,7 @@ export interface BlockServiceOptions {
  */
 export function addBlockService(router: ConnectRouter, options: BlockServiceOptions): void {
   const { provider, admit, log, maxAnswerBytes = MAX_ANSWER_BYTES } = options;
+  const largeBytes = maxAnswerBytes * LARGE_SHARE;
   const turns = new TaskQueue();
   let largeCount = 0;
 
@@ -68,16 +72,21 @@ export function addBlockService(router: ConnectRouter, options: BlockServiceOpti
         let bytes = 0;
         let turn: Disposable | undefined;
         try {
-          for (const indices of together(blocksIn(ranges, latest.index + 1n))) {
-            for (const provided of (await provider.blocks(indices)).blocks) {
-              if (provided === undefined) continue;
-              bytes += provided.txOuts.reduce((sum, { length }) => sum + length, 0);
-              if (bytes > maxAnswerBytes && blocks.length > 0) throw tooMuch(maxAnswerBytes);
-              if (bytes > maxAnswerBytes * LARGE_SHARE) turn ??= await takeTurn();
+          for (const batch of together(blocksIn(ranges, latest.index + 1n))) {
+            // Reading the blocks is a large part of the work, so their size is estimated first if the provider can.
+            const expected = ((await provider.countTxOuts?.(batch)) ?? 0) * OUTPUT_BYTES;
+            if (bytes + expected > largeBytes) turn ??= await takeTurn();
+            for (const indices of expected > largeBytes ? batch.map((index) => [index]) : [batch]) {
+              if (turn !== undefined) await setImmediate();
               context.signal.throwIfAborted();
-              blocks.push(await blockToApi(provided));
+              for (const provided of (await provider.blocks(indices)).blocks) {
+                if (provided === undefined) continue;
+                bytes += provided.txOuts.reduce((sum, { length }) => sum + length, 0);
+                if (bytes > maxAnswerBytes && blocks.length > 0) throw tooMuch(maxAnswerBytes);
+                if (bytes > largeBytes) turn ??= await takeTurn();
+                blocks.push(await blockToApi(provided));
+              }
             }
-            if (turn !== undefined) await setImmediate();
           }
         } finally {
           turn?.[Symbol.dispose]();
@@ -110,13 +119,15 @@ function* blocksIn(ranges: readonly BlockRange[], blockCount: BlockCount): Gener
   }
 }
 
+/** Yields batches without repeated blocks, so that a request cannot multiply the cost of one large block in a single read. */
 function* together(indices: Iterable<bigint>): Generator<readonly bigint[]> {
   let some: bigint[] = [];
   for (const index of indices) {
+    if (some.length === BLOCKS_AT_ONCE || some.includes(index)) {
+      yield some;
+      some = [];
+    }
     some.push(index);
-    if (some.length < BLOCKS_AT_ONCE) continue;
-    yield some;
-    some = [];
   }
   if (some.length > 0) yield some;
 }

@@ -10,7 +10,7 @@ import { requestChecks, silentLogger } from "@mobilecoin-ts/service";
 import { txOutFromApi } from "@mobilecoin-ts/transaction";
 import { FogBlockAPI, FogUntrustedTxOutApi, TxOutResultCode } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { TestLedger } from "../testing/test-ledger.ts";
 import { admission } from "./admission.ts";
 import { addBlockService } from "./block-service.ts";
@@ -97,6 +97,28 @@ describe("blocks", () => {
     expect(order.slice(3)).toEqual(Array(32).fill("large"));
     await request(0n, "later");
     expect(order.at(-1)).toBe("later");
+  });
+
+  test("of a large request are read singly, and not at all if the queue is full", async () => {
+    const reads = vi.spyOn(provider, "blocks");
+    onTestFinished(() => reads.mockRestore());
+    const busy = createClient(
+      FogBlockAPI,
+      serving((router) => addBlockService(router, { ...options, maxAnswerBytes: 16_000 })),
+    );
+    const request = () => busy.getBlocks({ ranges: [{ startBlock: 0n, endBlock: 3n }] });
+    const results = await Promise.allSettled(Array.from({ length: 40 }, request));
+    const served = results.filter(({ status }) => status === "fulfilled").length;
+    expect(served).toBeLessThan(40);
+    expect(reads.mock.calls).toEqual(
+      Array(served)
+        .fill([[[0n]], [[1n]], [[2n]]])
+        .flat(),
+    );
+
+    reads.mockClear();
+    await busy.getBlocks({ ranges: Array(2).fill({ startBlock: 1n, endBlock: 2n }) });
+    expect(reads.mock.calls).toEqual([[[1n]], [[1n]]]);
   });
 
   test("cannot be fetched with an oversized request or the wrong chain id", async () => {
