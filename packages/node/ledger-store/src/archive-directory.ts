@@ -57,11 +57,20 @@ async function readArchiveFile(path: string): Promise<Uint8Array> {
   }
 }
 
+/** Works like `pathExists`, but throws `IO`. */
+function archivePathExists(path: string): boolean {
+  try {
+    return pathExists(path);
+  } catch (cause) {
+    throw new LedgerError("archive", "IO", `cannot examine ${path}`, { cause, data: { file: path } });
+  }
+}
+
 /** Returns the index of the next block to export: one past the newest block that has a file (03 section 2.8.2). */
 export function nextBlockToExport(store: LedgerStore, directory: string): bigint {
-  if (!pathExists(directory)) return 0n;
+  if (!archivePathExists(directory)) return 0n;
   for (let index = store.blockCount() - 1n; index >= 0n; index--) {
-    if (pathExists(join(directory, archiveBlockPath(index)))) return index + 1n;
+    if (archivePathExists(join(directory, archiveBlockPath(index)))) return index + 1n;
   }
   return 0n;
 }
