@@ -88,13 +88,19 @@ describe("restoring and protecting the web wallet", () => {
     await tab.reload();
 
     // A rejection that arrives while the user types the next attempt must not select it.
+    // The next key removes the rejection, so the page records that it has appeared.
+    await tab.evaluate(() => {
+      new MutationObserver(() => {
+        if (document.body.textContent.includes("Incorrect password")) document.body.dataset.rejected = "";
+      }).observe(document.body, { childList: true, characterData: true, subtree: true });
+    });
     await enterPassword(tab, "wrong");
-    const rejection = tab.getByText("Incorrect password");
+    const rejection = tab.locator("body[data-rejected]");
     let typed = "";
     do {
       await tab.keyboard.type("x");
       typed += "x";
-    } while (!(await rejection.isVisible()));
+    } while ((await rejection.count()) === 0);
     await tab.keyboard.type("y");
     expect(await tab.getByLabel("Password", { exact: true }).inputValue()).toMatch(new RegExp(`${typed}y$`));
 
