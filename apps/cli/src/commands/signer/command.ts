@@ -1,4 +1,3 @@
-import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
 import { userPath } from "../../core/user-path.ts";
@@ -96,7 +95,7 @@ function parseSubaddresses(text: string, earlier: readonly bigint[] = []): reado
  * Determines which secrets file to use. For compatibility with full-service's signer, also accepts
  * `--account-secrets-file` and that signer's default file name.
  */
-function resolveSecretsFile(command: Command): void {
+async function resolveSecretsFile(command: Command): Promise<void> {
   const { secretFile, accountSecretsFile } = command.opts<{
     secretFile: string;
     accountSecretsFile?: string;
@@ -105,6 +104,7 @@ function resolveSecretsFile(command: Command): void {
     if (accountSecretsFile === undefined || accountSecretsFile === secretFile) return;
     command.error("error: --secret-file and --account-secrets-file name different files");
   }
+  const { pathExists } = await import("@mobilecoin-ts/runtime/files");
   const usesOtherDefault = !pathExists(SECRETS_FILE) && pathExists(FULL_SERVICE_SECRETS_FILE);
   const file = accountSecretsFile ?? (usesOtherDefault ? userPath(FULL_SERVICE_SECRETS_FILE) : secretFile);
   command.setOptionValue("secretFile", file);
