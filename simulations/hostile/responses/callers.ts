@@ -23,7 +23,7 @@ import { GetBlocksDataResponseSchema } from "@mobilecoin-ts/wire/gen/mobilecoind
 import { ReportResponseSchema } from "@mobilecoin-ts/wire/gen/report_pb";
 
 /** The ways to reach the mock servers. */
-export interface Mocks {
+interface Mocks {
   readonly grpcPort: number;
   readonly httpPort: number;
   readonly grpc: Transport;
