@@ -177,6 +177,27 @@ test("a view-only account claims the SDK's code, even one that another account o
   expect(await wallet.unspent({ account_id: giver.id })).toBe(3n * MOB - FEE);
 });
 
+test.for(KINDS)(
+  "an outside claim of %s fails if the fee takes it all, or if another claim wins",
+  async ([, fund]) => {
+    await using wallet = await openV1Wallet();
+    const { ledger, client } = wallet;
+    const { account_id } = await wallet.account();
+    const address = printableAddress(AccountKey.random().defaultSubaddress);
+    const claim = { account_id, gift_code_b58: await fund(wallet), address };
+    ledger.minimumFees = new Map([[0n, 2n * MOB]]);
+    expect((await client.refusal("claim_gift_code", claim)).data.code).toBe("InsufficientFunds");
+
+    ledger.minimumFees = new Map([[0n, FEE]]);
+    await using rival = await openWallet({ account: AccountKey.random(), network: ledger });
+    vi.spyOn(ledger, "propose").mockImplementationOnce(async () => {
+      await (await rival.gifts.claim(claim.gift_code_b58)).confirmed();
+      return { accepted: true, blockCount: (await ledger.networkState()).blockCount };
+    });
+    expect((await client.refusal("claim_gift_code", claim)).data.server_error).toBe("GiftCodeClaimed");
+  },
+);
+
 test("a view-only account claims a gift, even one with a long memo", async () => {
   await using wallet = await openV1Wallet();
   const viewAccountKey = AccountKey.random().viewAccountKey();
