@@ -20,17 +20,17 @@ const MAX_ANSWER_BYTES = 16 * 1024 * 1024;
 /** The number of blocks to read per batch. */
 const BLOCKS_AT_ONCE = 20;
 
-/** A response above this share of the maximum size waits for its turn, because each MiB takes about 0.1 s of CPU time. */
+/** A response above this share of the maximum size is queued, because each MiB takes about 0.1 s of CPU time. */
 const LARGE_SHARE = 1 / 16;
 
 /** The maximum number of large responses that are being built or are waiting. */
-const MAX_LARGE_ANSWERS = 32;
+const MAX_LARGE_RESPONSES = 32;
 
 /** The approximate size of an encoded output. */
 const OUTPUT_BYTES = 256;
 
 /** The number of outputs after which other calls can run. */
-const OUTPUTS_PER_TURN = 1000;
+const OUTPUTS_PER_PAUSE = 1000;
 
 export interface BlockServiceOptions {
   readonly provider: BlockProvider;
@@ -45,56 +45,71 @@ export interface BlockServiceOptions {
  */
 export function addBlockService(router: ConnectRouter, options: BlockServiceOptions): void {
   const { provider, admit, log, maxAnswerBytes = MAX_ANSWER_BYTES } = options;
-  const largeBytes = maxAnswerBytes * LARGE_SHARE;
-  const turns = new TaskQueue();
-  let largeCount = 0;
-
-  /** Waits until no other large response is being built. Otherwise, a few requests would stall every user's calls. */
-  async function takeTurn(): Promise<Disposable> {
-    if (largeCount >= MAX_LARGE_ANSWERS) throw tooBusy();
-    largeCount++;
-    const [started, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    void turns.run(async () => {
-      started.resolve();
-      await ended.promise;
-      largeCount--;
-    });
-    await started.promise;
-    return { [Symbol.dispose]: () => ended.resolve() };
-  }
-
+  const queue = new LargeResponseQueue();
   router.service(FogBlockAPI, {
     getBlocks({ ranges }, context) {
       admit(context);
       return readingLedger(log, async () => {
         const latest = await provider.latestBlock();
+        const indices = blocksIn(ranges, latest.index + 1n);
         const blocks: MessageInitShape<typeof BlockDataSchema>[] = [];
-        let bytes = 0;
-        let turn: Disposable | undefined;
-        try {
-          for (const batch of together(blocksIn(ranges, latest.index + 1n))) {
-            // Reading the blocks is a large part of the work, so their size is estimated first if the provider can.
-            const expected = ((await provider.countTxOuts?.(batch)) ?? 0) * OUTPUT_BYTES;
-            if (bytes + expected > largeBytes) turn ??= await takeTurn();
-            for (const indices of expected > largeBytes ? batch.map((index) => [index]) : [batch]) {
-              if (turn !== undefined) await setImmediate();
-              context.signal.throwIfAborted();
-              for (const provided of (await provider.blocks(indices)).blocks) {
-                if (provided === undefined) continue;
-                bytes += provided.txOuts.reduce((sum, { length }) => sum + length, 0);
-                if (bytes > maxAnswerBytes && blocks.length > 0) throw tooMuch(maxAnswerBytes);
-                if (bytes > largeBytes) turn ??= await takeTurn();
-                blocks.push(await blockToApi(provided));
-              }
-            }
-          }
-        } finally {
-          turn?.[Symbol.dispose]();
+        for await (const provided of readBlocks(provider, indices, maxAnswerBytes, queue, context.signal)) {
+          blocks.push(await blockToApi(provided));
         }
         return { blocks, numBlocks: latest.index + 1n, globalTxoCount: latest.cumulativeTxOutCount };
       });
     },
   });
+}
+
+/** Lets one large response be built at a time. Otherwise, a few requests would stall every user's calls. */
+class LargeResponseQueue {
+  readonly #tasks = new TaskQueue();
+  #length = 0;
+
+  /** Waits for the earlier responses. The next one waits until the result is disposed of. */
+  async enter(): Promise<Disposable> {
+    if (this.#length >= MAX_LARGE_RESPONSES) throw tooBusy();
+    this.#length++;
+    const [started, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    void this.#tasks.run(async () => {
+      started.resolve();
+      await ended.promise;
+      this.#length--;
+    });
+    await started.promise;
+    return { [Symbol.dispose]: () => ended.resolve() };
+  }
+}
+
+/** Yields the blocks of one response, and enters the queue once that response is large. */
+async function* readBlocks(
+  provider: BlockProvider,
+  indices: Iterable<bigint>,
+  maxBytes: number,
+  queue: LargeResponseQueue,
+  signal: AbortSignal,
+): AsyncGenerator<ProvidedBlock> {
+  const largeBytes = maxBytes * LARGE_SHARE;
+  using cleanup = new DisposableStack();
+  let place: Disposable | undefined;
+  let bytes = 0;
+  let count = 0;
+  for (const batch of together(indices)) {
+    // Reading the blocks is a large part of the work, so their size is estimated first if the provider can.
+    const expected = ((await provider.countTxOuts?.(batch)) ?? 0) * OUTPUT_BYTES;
+    if (bytes + expected > largeBytes) place ??= cleanup.use(await queue.enter());
+    for (const part of expected > largeBytes ? batch.map((index) => [index]) : [batch]) {
+      if (place !== undefined) await setImmediate();
+      signal.throwIfAborted();
+      for (const provided of (await provider.blocks(part)).blocks.filter((block) => block !== undefined)) {
+        bytes += provided.txOuts.reduce((sum, { length }) => sum + length, 0);
+        if (count++ > 0 && bytes > maxBytes) throw tooMuch(maxBytes);
+        if (bytes > largeBytes) place ??= cleanup.use(await queue.enter());
+        yield provided;
+      }
+    }
+  }
 }
 
 function tooBusy(): ConnectError {
@@ -139,7 +154,7 @@ async function blockToApi({
 }: ProvidedBlock): Promise<MessageInitShape<typeof BlockDataSchema>> {
   const outputs = [];
   for (const txOut of txOuts) {
-    if (outputs.push(fromBinary(TxOutSchema, txOut)) % OUTPUTS_PER_TURN === 0) await setImmediate();
+    if (outputs.push(fromBinary(TxOutSchema, txOut)) % OUTPUTS_PER_PAUSE === 0) await setImmediate();
   }
   return {
     index: block.index,
