@@ -41,6 +41,7 @@ function defineTier(
       // Node.js runs the sources directly. Vite's transformed code takes 25% more CPU time.
       experimental: { viteModuleRunner: false },
       setupFiles: [
+        "scripts/test-run/exit-code.ts",
         "scripts/test-run/property-tests.ts",
         "scripts/test-run/scrypt-cache.ts",
         ...(OFFLINE_TIERS.includes(tier) ? ["scripts/test-run/no-ports.ts"] : []),

@@ -27,6 +27,7 @@ export const withdrawalsSchema = z.object({
 /** Runs a CLI command in this process, and returns its standard output. Throws if the command fails. */
 export async function runCommand(words: readonly string[], running?: CommandContext["running"]) {
   const terminal = { out: new PassThrough({ encoding: "utf8" }), err: new PassThrough({ encoding: "utf8" }) };
+  process.exitCode = undefined;
   await runWords(words, { terminal, ...(running && { running }) });
   if (process.exitCode) throw new Error(`mobilecoin ${words.join(" ")} failed: ${terminal.err.read()}`);
   return String(terminal.out.read() ?? "");

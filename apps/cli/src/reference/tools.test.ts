@@ -12,7 +12,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  process.exitCode = undefined;
   rmSync(directory, { recursive: true });
 });
 

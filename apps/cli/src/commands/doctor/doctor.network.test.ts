@@ -6,15 +6,11 @@ import { type RunningServer, silentLogger, startServer } from "@mobilecoin-ts/se
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { ConsensusClientAPI } from "@mobilecoin-ts/wire/gen/consensus_client_pb";
 import { BlockchainAPI } from "@mobilecoin-ts/wire/gen/consensus_common_pb";
-import { afterEach, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { runWords } from "../../program.ts";
 import { checkDiskSpace, checkExpiry } from "./check-files.ts";
 import { checkServers } from "./check-servers.ts";
 import { Findings } from "./findings.ts";
-
-afterEach(() => {
-  process.exitCode = undefined;
-});
 
 interface NodeSettings {
   readonly index?: bigint;

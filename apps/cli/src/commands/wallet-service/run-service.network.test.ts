@@ -28,7 +28,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   vi.unstubAllEnvs();
-  process.exitCode = 0;
   rmSync(directory, { recursive: true });
 });
 

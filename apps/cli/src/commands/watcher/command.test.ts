@@ -7,7 +7,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type BlockData, sampleLedger } from "@mobilecoin-ts/ledger";
 import { type ContentsSource, Watcher, WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { Command } from "commander";
-import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test } from "vitest";
 import { addWatcherCommands } from "./command.ts";
 
 let directory: string;
@@ -24,10 +24,6 @@ beforeAll(async () => {
   // Only one of the archives is synced with --store-block-data.
   await new Watcher({ db, sources: [archive("a/")], storeBlockData: true }).syncOnce();
   await new Watcher({ db, sources: [archive("b/")] }).syncOnce();
-});
-// Test files share a worker, and an earlier one may have left a status behind.
-beforeEach(() => {
-  process.exitCode = 0;
 });
 afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -58,7 +54,7 @@ test("rejects a block that was not stored and explains how to store it", async (
 
 test.for([[[]], [["--json"]]] as const)("report %j exits with 3 only after a violation", async ([flags]) => {
   await run("report", "--watcher-db", directory, ...flags);
-  expect(process.exitCode).toBe(0);
+  expect(process.exitCode).toBeUndefined();
   const forked = join(directory, `forked${flags.length}`);
   {
     const recipients = [AccountKey.random().defaultSubaddress];
@@ -71,7 +67,6 @@ test.for([[[]], [["--json"]]] as const)("report %j exits with 3 only after a vio
   }
   expect(await run("report", "--watcher-db", forked, ...flags)).toContain("BlockMismatch");
   expect(process.exitCode).toBe(3);
-  process.exitCode = 0;
 });
 
 test("exits with a distinct status if an archive cannot be read completely", async () => {
@@ -87,6 +82,5 @@ test("exits with a distinct status if an archive cannot be read completely", asy
     "silent",
   );
   expect(process.exitCode).toBe(1);
-  process.exitCode = 0;
   expect(output).toMatch(/^0 blocks read[\s\S]*error: .* directory .*nowhere.* does not exist/);
 });
