@@ -5,7 +5,11 @@ export const root = fileURLToPath(new URL("..", import.meta.url));
 
 /** The site's Markdown files, relative to the repository root. */
 export const PAGES = globSync(
-  ["*.md", "{apps,bench,conformance,deploy,docs,examples,packages,simulations,testkit}/**/*.md"],
+  [
+    "*.md",
+    "{apps,bench,deploy,docs,examples,packages}/**/*.md",
+    "test/{conformance,simulations,testkit}/**/*.md",
+  ],
   { cwd: root, exclude: ["**/node_modules"] },
 )
   .map((page) => page.replaceAll("\\", "/"))

@@ -243,7 +243,12 @@ export const SECTIONS: readonly Section[] = [
       },
       {
         title: "Tests and simulations",
-        entries: ["conformance/**", "testkit/**", "simulations/README.md", "simulations/**"],
+        entries: [
+          "test/conformance/**",
+          "test/testkit/**",
+          "test/simulations/README.md",
+          "test/simulations/**",
+        ],
       },
       { title: "Design decisions", entries: ["docs/internals/adr/**"] },
       "**",

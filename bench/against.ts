@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { otherCommit } from "../testkit/commits/other-commit.ts";
+import { otherCommit } from "../test/testkit/commits/other-commit.ts";
 import type { Answer, Question } from "./contestant.ts";
 import type { MeasureOptions } from "./harness.ts";
 

@@ -8,7 +8,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type NetworkState, openWallet, type ProposeOutcome } from "@mobilecoin-ts/sdk";
 import { nodeThreads, StoreAccess } from "@mobilecoin-ts/sdk/files";
-import { growLedger } from "../testkit/ledger/synthetic-ledger.ts";
+import { growLedger } from "../test/testkit/ledger/synthetic-ledger.ts";
 
 export interface ScanFigure {
   readonly name: string;

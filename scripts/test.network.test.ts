@@ -32,7 +32,7 @@ describe("the upstream tier", () => {
     // A copy of the runner has no downloaded files, and Git may use no transport.
     const { root } = createDirectory();
     const locate = (path: string) => [join(import.meta.dirname, "..", path), join(root, path)] as const;
-    for (const path of ["scripts", "conformance/upstream", "package.json"])
+    for (const path of ["scripts", "test/conformance/upstream", "package.json"])
       cpSync(...locate(path), { recursive: true });
     for (const path of ["apps", "deploy", "node_modules", "packages"]) symlinkSync(...locate(path));
     const env = { MOBILECOIN_UPSTREAM: "", GIT_ALLOW_PROTOCOL: "none" };

@@ -4,9 +4,9 @@ import type { Store } from "@mobilecoin-ts/sdk";
 import type { Page } from "playwright-core";
 import { messages as home } from "../../apps/wallet/src/home/messages.ts";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import type { RunningApps } from "../../testkit/apps/running-apps.ts";
-import { WalletPage } from "../../testkit/apps/wallet-page.ts";
-import { chromiumDriver } from "../../testkit/browser/chromium.ts";
+import type { RunningApps } from "../../test/testkit/apps/running-apps.ts";
+import { WalletPage } from "../../test/testkit/apps/wallet-page.ts";
+import { chromiumDriver } from "../../test/testkit/browser/chromium.ts";
 import { measure, type StepTimes } from "../browser/measured-page.ts";
 import { createPastPayments, MOB } from "../wallet-history/past-payments.ts";
 

@@ -2,10 +2,10 @@
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { findChromium } from "../../scripts/find-program.ts";
-import { RunningApps } from "../../testkit/apps/running-apps.ts";
-import { WalletPage } from "../../testkit/apps/wallet-page.ts";
-import { chromiumDriver } from "../../testkit/browser/chromium.ts";
-import { median } from "../../testkit/runs/median.ts";
+import { RunningApps } from "../../test/testkit/apps/running-apps.ts";
+import { WalletPage } from "../../test/testkit/apps/wallet-page.ts";
+import { chromiumDriver } from "../../test/testkit/browser/chromium.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import { measure, type StepTimes } from "../browser/measured-page.ts";
 import type { Figure } from "../fog/figure.ts";
 import { compareTools } from "../tools/compare-tools.ts";

@@ -8,8 +8,8 @@ import { generateMnemonic } from "@mobilecoin-ts/account";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { findChromium } from "../../scripts/find-program.ts";
 import { bundleForPages } from "../../scripts/package/browser.ts";
-import { Pages } from "../../testkit/browser/pages.ts";
-import { median } from "../../testkit/runs/median.ts";
+import { Pages } from "../../test/testkit/browser/pages.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import { type Figure, printFigures } from "../fog/figure.ts";
 import { measureStep, runStep, type StepTimes } from "./measured-page.ts";
 

@@ -8,7 +8,7 @@ import { parseArgs } from "node:util";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { Explorer } from "@mobilecoin-ts/explorer-api";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { median } from "../../testkit/runs/median.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import { keyOf, writeChain } from "./synthetic-chain.ts";
 
 const USAGE = `usage: npm run -s bench -- explorer [--blocks N] [--json]

@@ -13,7 +13,7 @@ import {
   txOutsByBlockCodec,
 } from "../../packages/node/ledger-store/src/stored-records.ts";
 import { integerKey, LedgerTables } from "../../packages/node/ledger-store/src/tables.ts";
-import { scatteredKey } from "../../testkit/ledger/scattered-key.ts";
+import { scatteredKey } from "../../test/testkit/ledger/scattered-key.ts";
 
 /** The only signature source of a synthetic chain. */
 const SOURCE = "ledger";

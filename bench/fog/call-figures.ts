@@ -8,7 +8,7 @@ import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { TestIngest } from "../../packages/fog/view/src/testing/test-fog.ts";
-import { waitUntil } from "../../testkit/time/wait-until.ts";
+import { waitUntil } from "../../test/testkit/time/wait-until.ts";
 import type { CallLoad } from "./call-client.ts";
 import type { Figure } from "./figure.ts";
 import { readOwnCpuTime } from "./process-usage.ts";

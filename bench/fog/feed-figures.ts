@@ -5,9 +5,9 @@ import { blockSignatureCodec } from "@mobilecoin-ts/ledger";
 import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { OutputReader } from "../../packages/fog/ledger/src/server/output-reader.ts";
 import { SpendBatcher } from "../../packages/fog/ledger/src/server/spend-batcher.ts";
-import { generateOnce } from "../../testkit/ledger/generate-once.ts";
-import { growLedger } from "../../testkit/ledger/synthetic-ledger.ts";
-import { median } from "../../testkit/runs/median.ts";
+import { generateOnce } from "../../test/testkit/ledger/generate-once.ts";
+import { growLedger } from "../../test/testkit/ledger/synthetic-ledger.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import type { Figure } from "./figure.ts";
 
 const OUTPUTS_PER_READ = 512;

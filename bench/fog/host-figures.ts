@@ -13,7 +13,7 @@ import {
   readProportionalMemory,
   readThreadTimes,
   sum,
-} from "../../testkit/runs/process-tree.ts";
+} from "../../test/testkit/runs/process-tree.ts";
 import type { Figure } from "./figure.ts";
 import { initHost } from "./host-setup.ts";
 import { launch, run, serve } from "./server-commands.ts";

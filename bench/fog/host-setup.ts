@@ -9,9 +9,9 @@ import { memoryStore, type OpenWallet, openWallet, parseNetwork } from "@mobilec
 import { readSiteSettings } from "../../apps/cli/src/commands/fog/site/read-settings.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
 import { selfSigned } from "../../packages/node/service/src/testing/self-signed.ts";
-import { temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
-import { listProcessTree } from "../../testkit/runs/process-tree.ts";
-import { waitUntil } from "../../testkit/time/wait-until.ts";
+import { temporaryPostgres } from "../../test/testkit/postgres/temporary-postgres.ts";
+import { listProcessTree } from "../../test/testkit/runs/process-tree.ts";
+import { waitUntil } from "../../test/testkit/time/wait-until.ts";
 import { run, serve } from "./server-commands.ts";
 
 /** Starts the devnet and PostgreSQL in a new working directory, and runs `fog init`. Returns the host's settings and database. */

@@ -17,7 +17,7 @@ import {
   keyImageOf,
   type TxOut,
 } from "@mobilecoin-ts/transaction";
-import { temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
+import { temporaryPostgres } from "../../test/testkit/postgres/temporary-postgres.ts";
 import type { Figure } from "./figure.ts";
 
 /** The newest version whose blocks need no metadata. */

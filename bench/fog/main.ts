@@ -2,7 +2,7 @@
 import { execFileSync, fork } from "node:child_process";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
-import { type OtherCommit, otherCommit } from "../../testkit/commits/other-commit.ts";
+import { type OtherCommit, otherCommit } from "../../test/testkit/commits/other-commit.ts";
 import { type Benchmark, benchmarks } from "./benchmarks.ts";
 import { type Figure, printFigures } from "./figure.ts";
 

@@ -12,7 +12,7 @@ import {
   connectConsensus,
   MemoryFogNetwork,
 } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import { replace, useVirtualTimers } from "../../testkit/time/virtual-timers.ts";
+import { replace, useVirtualTimers } from "../../test/testkit/time/virtual-timers.ts";
 
 const CHAIN_ID = "local";
 const ROUND_TRIP_MS = 300;

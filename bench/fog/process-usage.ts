@@ -4,7 +4,7 @@ import {
   readProcessCpuMs,
   runsThisNode,
   sum,
-} from "../../testkit/runs/process-tree.ts";
+} from "../../test/testkit/runs/process-tree.ts";
 
 const sumMicroseconds = (pids: readonly number[]) => 1000 * sum(pids.map((pid) => readProcessCpuMs(pid)));
 

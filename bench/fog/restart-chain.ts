@@ -26,9 +26,9 @@ import {
 } from "../../packages/node/ledger-store/src/stored-records.ts";
 import { integerKey } from "../../packages/node/ledger-store/src/tables.ts";
 import { rangeKey } from "../../packages/node/ledger-store/src/tx-out-store.ts";
-import { BulkTables } from "../../testkit/ledger/bulk-tables.ts";
-import { generateOnce } from "../../testkit/ledger/generate-once.ts";
-import { fillScattered, scatteredKey } from "../../testkit/ledger/scattered-key.ts";
+import { BulkTables } from "../../test/testkit/ledger/bulk-tables.ts";
+import { generateOnce } from "../../test/testkit/ledger/generate-once.ts";
+import { fillScattered, scatteredKey } from "../../test/testkit/ledger/scattered-key.ts";
 
 const BLOCKS_PER_TRANSACTION = 50_000;
 const BLOCK_VERSIONS = 4;

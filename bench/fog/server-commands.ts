@@ -1,4 +1,4 @@
-import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
+import { startMobilecoin } from "../../test/testkit/cli/mobilecoin.ts";
 
 /** Starts a server, and waits until it prints that it is running. */
 export async function serve(resources: AsyncDisposableStack, line: string, env = process.env): Promise<void> {

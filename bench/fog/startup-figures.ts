@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { sleep } from "@mobilecoin-ts/service";
-import { median } from "../../testkit/runs/median.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import type { Figure } from "./figure.ts";
 import { readCpuTimes, readServerMemory } from "./process-usage.ts";
 import { connectKeyImages, connectView, repeatQuery } from "./startup-client.ts";

@@ -7,7 +7,7 @@ import { blockCodec, blockSignatureCodec, sampleBlocks } from "@mobilecoin-ts/le
 import { LedgerStore, openEnvironment } from "@mobilecoin-ts/ledger-store";
 import { blockVersion, keyImageCodec } from "@mobilecoin-ts/transaction";
 import { f, message } from "@mobilecoin-ts/wire";
-import { generateOnce } from "../../testkit/ledger/generate-once.ts";
+import { generateOnce } from "../../test/testkit/ledger/generate-once.ts";
 
 const BLOCKS_PER_TRANSACTION = 200_000;
 

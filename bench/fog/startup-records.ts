@@ -4,8 +4,8 @@ import { join } from "node:path";
 import type { EncryptedTxOutRecord } from "@mobilecoin-ts/fog";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import pg from "pg";
-import { generateOnce } from "../../testkit/ledger/generate-once.ts";
-import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
+import { generateOnce } from "../../test/testkit/ledger/generate-once.ts";
+import { hasPostgres, temporaryPostgres } from "../../test/testkit/postgres/temporary-postgres.ts";
 
 const PAYLOAD_LENGTH = 237;
 const INGRESS_KEY = new Uint8Array(32).fill(1);

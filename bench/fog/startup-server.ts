@@ -7,7 +7,7 @@ import { grpcTransport, sleep } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus } from "@mobilecoin-ts/wire/gen/health_pb";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
-import { startCommand } from "../../testkit/cli/running-command.ts";
+import { startCommand } from "../../test/testkit/cli/running-command.ts";
 import { readServerMemory } from "./process-usage.ts";
 
 const MAIN = join(import.meta.dirname, "../../apps/cli/src/main.ts");

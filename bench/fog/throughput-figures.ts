@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { readPrivateMemory } from "../../testkit/runs/process-tree.ts";
+import { readPrivateMemory } from "../../test/testkit/runs/process-tree.ts";
 import type { Figure } from "./figure.ts";
 import { openSessions } from "./load-generator.ts";
 import { listEnclaves, readCpuTimes } from "./process-usage.ts";

@@ -11,7 +11,7 @@ import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { MetricsRegistry, silentLogger } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { TestIngest } from "../../packages/fog/view/src/testing/test-fog.ts";
-import { waitUntil } from "../../testkit/time/wait-until.ts";
+import { waitUntil } from "../../test/testkit/time/wait-until.ts";
 
 /** The details that a client needs to connect to the deployment. */
 export interface ServerAddress {

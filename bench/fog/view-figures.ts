@@ -4,7 +4,7 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { TestIngest } from "../../packages/fog/view/src/testing/test-fog.ts";
 import { testSite } from "../../packages/fog/view/src/testing/test-site.ts";
 import { ViewWallet } from "../../packages/fog/view/src/testing/view-wallet.ts";
-import { waitUntil } from "../../testkit/time/wait-until.ts";
+import { waitUntil } from "../../test/testkit/time/wait-until.ts";
 import type { Figure } from "./figure.ts";
 
 const RECORDS_A_BLOCK = 1000;

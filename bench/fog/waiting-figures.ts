@@ -2,7 +2,7 @@ import { fork } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { createIdempotencyKey, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
-import { readPrivateMemory, readProcessCpuMs, sum } from "../../testkit/runs/process-tree.ts";
+import { readPrivateMemory, readProcessCpuMs, sum } from "../../test/testkit/runs/process-tree.ts";
 import type { Figure } from "./figure.ts";
 import { startFundedHost, waitForFunds } from "./host-setup.ts";
 import type { Release } from "./waiting-client.ts";

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { growLedger } from "../../testkit/ledger/synthetic-ledger.ts";
+import { growLedger } from "../../test/testkit/ledger/synthetic-ledger.ts";
 import { measureUse, measureVerifying, type UseFigures } from "./measure-ledger.ts";
 import type { VerifyCost } from "./verify-process.ts";
 

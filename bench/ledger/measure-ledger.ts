@@ -9,8 +9,8 @@ import { nodeThreads, StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { DATA_FILE } from "../../packages/node/ledger-store/src/data-file.ts";
 import { checkedBlocks } from "../../packages/wallet/sdk/src/scan/checked-blocks.ts";
 import { ThreadChecker } from "../../packages/wallet/sdk/src/scan/thread-checker.ts";
-import { nextBlock } from "../../testkit/ledger/synthetic-ledger.ts";
-import { median } from "../../testkit/runs/median.ts";
+import { nextBlock } from "../../test/testkit/ledger/synthetic-ledger.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import type { VerifyCost } from "./verify-process.ts";
 
 const APPENDED_BLOCKS = 200;

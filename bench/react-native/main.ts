@@ -4,19 +4,23 @@ import { generateMnemonic } from "@mobilecoin-ts/account";
 import { createIdempotencyKey, localNetwork, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
 import { findChromium, findProgram } from "../../scripts/find-program.ts";
 import { bundleForPages } from "../../scripts/package/browser.ts";
-import { startChromium } from "../../testkit/browser/chromium.ts";
-import { Pages } from "../../testkit/browser/pages.ts";
-import { buildPackages } from "../../testkit/package/installed-package.ts";
-import { DEVNET_URLS, Phone } from "../../testkit/react-native/phone.ts";
+import { startChromium } from "../../test/testkit/browser/chromium.ts";
+import { Pages } from "../../test/testkit/browser/pages.ts";
+import { buildPackages } from "../../test/testkit/package/installed-package.ts";
+import { DEVNET_URLS, Phone } from "../../test/testkit/react-native/phone.ts";
 import {
   type PhoneDevnet,
   startPhoneDevnet,
   type TestAccount,
-} from "../../testkit/react-native/phone-devnet.ts";
-import { bundleWithExpo, compileNativeSide, installProject } from "../../testkit/react-native/project.ts";
-import { runStep, STEPS_APP } from "../../testkit/react-native/run-step.ts";
-import { Browser } from "../../testkit/react-native/web-views.ts";
-import { median } from "../../testkit/runs/median.ts";
+} from "../../test/testkit/react-native/phone-devnet.ts";
+import {
+  bundleWithExpo,
+  compileNativeSide,
+  installProject,
+} from "../../test/testkit/react-native/project.ts";
+import { runStep, STEPS_APP } from "../../test/testkit/react-native/run-step.ts";
+import { Browser } from "../../test/testkit/react-native/web-views.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import { runStep as runPageStep } from "../browser/measured-page.ts";
 import { type Figure, printFigures } from "../fog/figure.ts";
 

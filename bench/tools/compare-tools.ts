@@ -8,8 +8,8 @@ import { createInterface } from "node:readline";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { z } from "zod";
-import { median } from "../../testkit/runs/median.ts";
-import { readChildrenPeakMemory } from "../../testkit/runs/process-tree.ts";
+import { median } from "../../test/testkit/runs/median.ts";
+import { readChildrenPeakMemory } from "../../test/testkit/runs/process-tree.ts";
 import { readCpuTimes } from "../fog/process-usage.ts";
 
 const ROOT = join(import.meta.dirname, "../..");

@@ -1,8 +1,8 @@
 // Measures the test kit of the installed package in the directory that the first argument names. Prints JSON.
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { median } from "../../testkit/runs/median.ts";
-import { readChildrenPeakMemory } from "../../testkit/runs/process-tree.ts";
+import { median } from "../../test/testkit/runs/median.ts";
+import { readChildrenPeakMemory } from "../../test/testkit/runs/process-tree.ts";
 import { readOwnCpuTime } from "../fog/process-usage.ts";
 
 const [directory = "", payments] = process.argv.slice(2);

@@ -9,7 +9,7 @@ import {
 } from "@mobilecoin-ts/client";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { MessageFormat } from "../../packages/wallet/sdk/src/chat/message-format.ts";
-import { median } from "../../testkit/runs/median.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import { MOB } from "./past-payments.ts";
 
 const SIZES = [1000, 10_000];

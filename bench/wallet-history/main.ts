@@ -10,7 +10,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { type OpenWalletOptions, openWallet } from "@mobilecoin-ts/sdk";
 import { fileStore, lmdbStore } from "@mobilecoin-ts/sdk/files";
 import { MemoryFogNetwork } from "../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
-import { median } from "../../testkit/runs/median.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import { copyToDisk, createPastPayments, MOB } from "./past-payments.ts";
 
 const BASELINE = 1000;

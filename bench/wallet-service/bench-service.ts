@@ -1,7 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { startWalletService, type WalletEngine, type WalletService } from "@mobilecoin-ts/wallet-service";
-import { waitUntil } from "../../testkit/time/wait-until.ts";
+import { waitUntil } from "../../test/testkit/time/wait-until.ts";
 import type { StoredLedger } from "./stored-ledger.ts";
 
 export const MOB = 10n ** 12n;

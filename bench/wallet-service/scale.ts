@@ -4,7 +4,7 @@ import { sleep } from "@mobilecoin-ts/runtime";
 import { MAX_INPUTS, MAX_OUTPUTS } from "@mobilecoin-ts/transaction";
 import { z } from "zod";
 import { accountIdOf } from "../../packages/wallet/service/src/model/txo-id.ts";
-import { median } from "../../testkit/runs/median.ts";
+import { median } from "../../test/testkit/runs/median.ts";
 import { EXCHANGE, MOB, STRANGER } from "./bench-service.ts";
 import type { Command } from "./measured-service.ts";
 import { ServiceProcess } from "./service-process.ts";

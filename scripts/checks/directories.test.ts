@@ -1,19 +1,22 @@
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, posix } from "node:path";
 import { expect, test } from "vitest";
 import { checkDirectories, forbiddenReferencesIn } from "./directories.ts";
 
 const checkImport = (from: string, to: string): string[] =>
-  forbiddenReferencesIn({ path: `${from}/a.ts`, source: `import { b } from "../${to}/b.ts";` });
+  forbiddenReferencesIn({
+    path: `${from}/a.ts`,
+    source: `import { b } from "${posix.relative(from, to) || "."}/b.ts";`,
+  });
 
 test.each([
   ["bench", "bench"],
-  ["bench", "testkit"],
-  ["integration", "deploy"],
-  ["simulations", "conformance"],
-  ["testkit", "scripts"],
-  ["testkit", "packages"],
+  ["bench", "test/testkit"],
+  ["test/integration", "deploy"],
+  ["test/simulations", "test/conformance"],
+  ["test/testkit", "scripts"],
+  ["test/testkit", "packages"],
   ["scripts", "deploy"],
   ["packages", "scripts/kernel"],
 ])("lets %s import %s", (from, to) => {
@@ -21,24 +24,25 @@ test.each([
 });
 
 test.each([
-  ["bench", "integration"],
-  ["integration", "simulations"],
-  ["simulations", "bench"],
-  ["testkit", "simulations"],
-  ["scripts", "testkit"],
+  ["bench", "test/integration"],
+  ["test/integration", "test/simulations"],
+  ["test/simulations", "bench"],
+  ["test/testkit", "test/simulations"],
+  ["scripts", "test/testkit"],
+  ["scripts", "test/proofs"],
   ["deploy", "scripts"],
-  ["conformance", "testkit"],
-  ["packages", "testkit"],
+  ["test/conformance", "test/testkit"],
+  ["packages", "test/testkit"],
   ["packages", "scripts"],
-  ["apps", "testkit"],
-  ["examples", "testkit"],
+  ["apps", "test/testkit"],
+  ["examples", "test/testkit"],
 ])("rejects an import by %s from %s", (from, to) => {
   expect(checkImport(from, to)).toEqual([
     `${from}/a.ts refers to ${to}/b.ts, but ${from} may not depend on ${to}`,
   ]);
 });
 
-const WORKER = "../simulations/worker.ts";
+const WORKER = "../test/simulations/worker.ts";
 
 test.each([
   `await import("${WORKER}")`,
@@ -56,8 +60,8 @@ test.each([
 test.each(["a.ts", "a.tsx", "a.mjs"])("checks files like %s", (name) => {
   using root = mkdtempDisposableSync(join(tmpdir(), "directories-"));
   mkdirSync(join(root.path, "apps"));
-  writeFileSync(join(root.path, "apps", name), 'import "../testkit/b.ts";');
+  writeFileSync(join(root.path, "apps", name), 'import "../test/testkit/b.ts";');
   expect(checkDirectories(root.path)).toEqual([
-    expect.stringContaining(`apps/${name} refers to testkit/b.ts`),
+    expect.stringContaining(`apps/${name} refers to test/testkit/b.ts`),
   ]);
 });

@@ -1,22 +1,23 @@
 /**
- * Enforces the direction of imports between top-level directories. Product code must not depend on test code, and the
+ * Enforces the direction of imports between the top-level directories and the suites in `test`. Product code must not depend on test code, and the
  * test suites share code only through the test kit. See layers.ts for the rules between packages.
  */
 import { globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { importsOf, type SourceFile } from "./layers.ts";
 
-const SHARED = ["testkit", "scripts", "deploy", "conformance"];
+const TOOLS = ["scripts", "deploy", "test/conformance"];
 
 /** Maps each directory of tests or tools to the others that it may refer to. All of them may refer to product code. */
 const ALLOWED: ReadonlyMap<string, readonly string[]> = new Map([
-  ["bench", SHARED],
-  ["integration", SHARED],
-  ["simulations", SHARED],
-  ["testkit", ["scripts", "deploy", "conformance"]],
-  ["scripts", ["deploy", "conformance"]],
+  ["bench", ["test/testkit", ...TOOLS]],
+  ["test/integration", ["test/testkit", ...TOOLS]],
+  ["test/simulations", ["test/testkit", "test/proofs", ...TOOLS]],
+  ["test/testkit", TOOLS],
+  ["test/proofs", ["scripts"]],
+  ["scripts", TOOLS],
   ["deploy", []],
-  ["conformance", []],
+  ["test/conformance", []],
 ]);
 
 const PRODUCT = ["apps", "bin", "entries", "examples", "packages"];
@@ -30,18 +31,23 @@ const RELATIVE_PATH =
 
 /** Returns a message for each import or module-relative path in one file that points in a forbidden direction. */
 export function forbiddenReferencesIn({ path, source }: SourceFile): string[] {
-  const [own = ""] = path.split("/");
+  const own = findArea(path);
   const references = [
     ...importsOf(source.replace(/(^|\s)\/\/ .*/g, "")).filter((specifier) => specifier.startsWith(".")),
     ...Array.from(source.matchAll(RELATIVE_PATH), (match) => match[1] ?? joinSegments(match[2] ?? "")),
   ];
   return references.flatMap((reference) => {
     const target = posix.join(posix.dirname(path), reference);
-    const [other = ""] = target.split("/");
+    const other = findArea(target);
     if (other === own || !ALLOWED.has(other) || ALLOWED.get(own)?.includes(other)) return [];
     if (own === "packages" && target.startsWith(KERNEL_TOOLS)) return [];
     return [`${path} refers to ${target}, but ${own} may not depend on ${other}`];
   });
+}
+
+/** Returns a path's top-level directory, or its suite if it is in `test`. */
+function findArea(path: string): string {
+  return path.split("/", path.startsWith("test/") ? 2 : 1).join("/");
 }
 
 /** Returns the path that a list of string literals forms. */

@@ -22,7 +22,7 @@ describe.each(PROGRAM_NAMES)("the %s bundle", (name) => {
   });
 
   test("has a higher security version than every release with different code", () => {
-    const files = globSync("integration/releases/*/enclaves.lock.json", { cwd: root });
+    const files = globSync("test/integration/releases/*/enclaves.lock.json", { cwd: root });
     expect(files).not.toEqual([]);
     const current = lock.bundles[name];
     for (const file of files) {

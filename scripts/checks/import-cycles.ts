@@ -2,8 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { cyclesIn, importsOf } from "./layers.ts";
 
-const SOURCES =
-  "{apps,bench,conformance,deploy,integration,packages,scripts,simulations,testkit}/**/*.{ts,tsx}";
+const SOURCES = "{apps,bench,deploy,packages,scripts,test}/**/*.{ts,tsx}";
 
 /** Returns a message for each import cycle among source files. Type-only and dynamic imports are included. */
 export function checkImportCycles(root: string): string[] {

@@ -12,7 +12,7 @@ const PAGES = [
   "apps/*/*.md",
   "packages/*/*.md",
   "packages/*/*/*.md",
-  "{bench,conformance,deploy,examples,integration,scripts,simulations,testkit}/{*,*/*}.md",
+  "{bench,deploy,examples,scripts,test,test/*}/{*,*/*}.md",
 ];
 
 /** The directories whose messages, scripts, alert rules and comments cite the manual. */
@@ -24,8 +24,9 @@ const SOURCE_DIRECTORIES = [
   "examples",
   "packages",
   "scripts",
-  "simulations",
-  "testkit",
+  "test/proofs",
+  "test/simulations",
+  "test/testkit",
 ];
 
 /** Matches a page's path in the repository, with an optional anchor or a leading `"Section" in`. */

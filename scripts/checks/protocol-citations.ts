@@ -5,17 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 
 const CITATION = /\b(0\d) (?:sections? |§ ?)((?:\d+(?:\.\d+)*)(?:(?:, | and | to )[1-9]\d*(?:\.\d+)*)*)/g;
-const DIRECTORIES = [
-  "apps",
-  "bench",
-  "conformance",
-  "docs",
-  "integration",
-  "packages",
-  "scripts",
-  "simulations",
-  "testkit",
-];
+const DIRECTORIES = ["apps", "bench", "docs", "packages", "scripts", "test"];
 const EXCLUDED = /(^|\/)(node_modules|gen|generated|dist)(\/|$)/;
 
 /**

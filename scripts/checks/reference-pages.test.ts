@@ -25,7 +25,7 @@ test.each(EVERYDAY_CALLS)(
 
 test("every public name of the documented entry points has a section", () => {
   const headings = new Set(PAGES.flatMap(({ path }) => listHeadings(read(path))));
-  const list = readFileSync(join(root, "integration/public-names.txt"), "utf8");
+  const list = readFileSync(join(root, "test/integration/public-names.txt"), "utf8");
   const names = ENTRY_POINTS.flatMap(
     ({ name }) => list.match(new RegExp(`(?<=^${name}: (?:type )?)\\w+$`, "gm")) ?? [],
   );

@@ -23,10 +23,10 @@ test.each([
   "packages/a/src/a.slow.network.test.ts",
   "packages/a/src/a.soak.slow.test.ts",
   "apps/a/src/a.test.tsx",
-  "integration/a.spec.ts",
+  "test/integration/a.spec.ts",
   "deploy/a.test.ts",
-  "simulations/new-test.ts",
-  "simulations/new/main.ts",
+  "test/simulations/new-test.ts",
+  "test/simulations/new/main.ts",
   "bench/new/main.ts",
 ])("reports that %s is in no tier", (path) => {
   expect(checkFile(path)).toEqual([expect.stringContaining(`${path} is in no tier`)]);
@@ -40,9 +40,9 @@ test.each([
   [call("findChromium"), "a.postgres.test.ts", "a.browser.test.ts"],
   [call("inject", '"isFullSize"'), "a.test.ts", "a.soak.test.ts"],
 ])("rejects %s in %s, and accepts it in %s and in a long test", (source, rejected, accepted) => {
-  expect(checkFile(`integration/${rejected}`, source)).toHaveLength(1);
-  expect(checkFile(`integration/${accepted}`, source)).toEqual([]);
-  expect(checkFile("integration/a.long.test.ts", source)).toEqual([]);
+  expect(checkFile(`test/integration/${rejected}`, source)).toHaveLength(1);
+  expect(checkFile(`test/integration/${accepted}`, source)).toEqual([]);
+  expect(checkFile("test/integration/a.long.test.ts", source)).toEqual([]);
 });
 
 test("reports a workflow that omits a part", () => {

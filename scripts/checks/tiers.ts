@@ -9,7 +9,7 @@ import { SIMULATIONS } from "../programs/simulations.ts";
 import { ENDINGS, findTiers, TEST_DIRECTORIES, TIERS, type Tier } from "../test-run/tiers.ts";
 
 const TEST_FILES = "**/*.{test,spec}.*";
-const PROGRAM_FILES = ["simulations/*.ts", "simulations/*/main.ts", "bench/**/main.ts"];
+const PROGRAM_FILES = ["test/simulations/*.ts", "test/simulations/*/main.ts", "bench/**/main.ts"];
 const IGNORED = ["**/node_modules", "dist", "lib", "devnet-data"];
 /** `.ci/run nightly` has 90 minutes, including its setup. */
 const NIGHTLY_MINUTES = 87;

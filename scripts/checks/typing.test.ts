@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-const SOURCES = ["{integration,simulations,bench,testkit}/**/*.ts", "scripts/apps/**/*.ts"];
+const SOURCES = ["bench/**/*.ts", "test/{integration,simulations,testkit}/**/*.ts", "scripts/apps/**/*.ts"];
 const USES_BROWSER =
   /playwright-core|puppeteer-core|\/(?:screen|running-apps|wallet-page|gallery|chromium|pages)\.ts"|\.getBy[A-Z]/;
 const ARRAY_FILL = /Array(?:<[^>]*>)?\([^()]*\)\.fill\(/g;
@@ -33,5 +33,5 @@ test("browser tests type key by key, or paste", () => {
     if (!USES_BROWSER.test(code)) return [];
     return code.split("\n").flatMap((line, index) => (setsText(line) ? [`${path}:${index + 1}`] : []));
   });
-  expect(found, "use typeInto or pasteInto from testkit/browser/typing.ts").toEqual([]);
+  expect(found, "use typeInto or pasteInto from test/testkit/browser/typing.ts").toEqual([]);
 });

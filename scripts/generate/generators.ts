@@ -23,7 +23,11 @@ export const GENERATORS: readonly Generator[] = [
       "packages/wallet/client/src/service/api-fields.ts",
     ],
   },
-  { name: "public-names", script: "scripts/record-public-names.ts", files: ["integration/public-names.txt"] },
+  {
+    name: "public-names",
+    script: "scripts/record-public-names.ts",
+    files: ["test/integration/public-names.txt"],
+  },
   { name: "flags", script: "scripts/generate/write-flags-page.ts", files: ["docs/operators/migration.md"] },
   {
     name: "ingest-errors",

@@ -62,7 +62,7 @@ test.each(GENERATORS)("$name has a script and files, and none is a release fixtu
   for (const pattern of files) {
     const paths = globSync(pattern, { cwd: root });
     expect(paths, pattern).not.toEqual([]);
-    expect(paths.filter((path) => matchesGlob(path, "integration/releases/**"))).toEqual([]);
+    expect(paths.filter((path) => matchesGlob(path, "test/integration/releases/**"))).toEqual([]);
   }
 });
 

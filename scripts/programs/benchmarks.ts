@@ -12,12 +12,12 @@ export const BENCHMARKS: Catalog = {
       tiers: { all: { runs: [""] } },
     },
     network: {
-      entry: "simulations/network-bench.ts",
+      entry: "test/simulations/network-bench.ts",
       summary: "throughput, latency, CPU time and memory of real nodes",
       tiers: { all: { runs: [""] } },
     },
     cores: {
-      entry: "simulations/cores-bench.ts",
+      entry: "test/simulations/cores-bench.ts",
       summary: "the CPU time per payment of a node's stages and threads",
       tiers: { all: { runs: [""] } },
     },

@@ -11,7 +11,7 @@ export const SIMULATIONS: Catalog = {
   defaultName: "consensus",
   programs: {
     consensus: {
-      entry: "simulations/simulate.ts",
+      entry: "test/simulations/simulate.ts",
       summary: "consensus networks with crashes, partitions and Byzantine nodes",
       tiers: {
         nightly: { minutes: 1, runs: ["--from SEED --seeds 200"] },
@@ -19,7 +19,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     wallet: {
-      entry: "simulations/wallet-test.ts",
+      entry: "test/simulations/wallet-test.ts",
       summary: "the SDK's wallets, with faults and adversaries",
       tiers: {
         nightly: {
@@ -44,7 +44,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     "payment-model": {
-      entry: "simulations/payment-model.ts",
+      entry: "test/simulations/payment-model.ts",
       summary: "every state of a payment, in small scenarios",
       tiers: {
         nightly: { minutes: 1, runs: ["restored-backup cancel-on-two-devices racing-submissions"] },
@@ -52,7 +52,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     kill: {
-      entry: "simulations/kill-test.ts",
+      entry: "test/simulations/kill-test.ts",
       summary: "a process that is killed while it appends blocks",
       tiers: {
         nightly: { minutes: 1, runs: ["--seed SEED --kills 20"] },
@@ -60,7 +60,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     gramine: {
-      entry: "simulations/gramine-test.ts",
+      entry: "test/simulations/gramine-test.ts",
       summary: "repeated starts of each enclave under Gramine",
       needs: ["Gramine"],
       tiers: {
@@ -69,7 +69,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     monitoring: {
-      entry: "simulations/monitoring.ts",
+      entry: "test/simulations/monitoring.ts",
       summary: "the alerts and dashboards, and the signals of each component's failure",
       needs: ["Prometheus", "PostgreSQL", "OpenSSL"],
       tiers: {
@@ -79,13 +79,13 @@ export const SIMULATIONS: Catalog = {
       },
     },
     helm: {
-      entry: "simulations/helm-test.ts",
+      entry: "test/simulations/helm-test.ts",
       summary: "the Helm chart, on a temporary control plane",
       needs: ["Helm 4", "Kubernetes", "Git history"],
       tiers: { nightly: { minutes: 6, runs: [""] } },
     },
     install: {
-      entry: "simulations/install-test.ts",
+      entry: "test/simulations/install-test.ts",
       summary: "every form of the package, on every supported runtime",
       tiers: {
         nightly: { minutes: 4, runs: ["--only client --only runtimes"] },
@@ -93,13 +93,13 @@ export const SIMULATIONS: Catalog = {
       },
     },
     "react-native": {
-      entry: "simulations/react-native-test.ts",
+      entry: "test/simulations/react-native-test.ts",
       summary: "the packed SDK and the Expo example, in Hermes",
       needs: ["Chromium", "WebKit", "Xvfb"],
       tiers: { nightly: { minutes: 8, runs: [""] } },
     },
     network: {
-      entry: "simulations/network-test.ts",
+      entry: "test/simulations/network-test.ts",
       summary: "node processes that are killed and partitioned under load",
       tiers: {
         nightly: { minutes: 2, runs: [""] },
@@ -107,7 +107,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     hostile: {
-      entry: "simulations/hostile-requests.ts",
+      entry: "test/simulations/hostile-requests.ts",
       summary: "malformed and replayed requests to servers, and costly responses to clients",
       tiers: {
         // It limits the response times.
@@ -124,7 +124,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     fuzz: {
-      entry: "simulations/fuzz/main.ts",
+      entry: "test/simulations/fuzz/main.ts",
       summary: "mutated input for every decoder",
       needs: ["Git history"],
       tiers: {
@@ -136,7 +136,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     "wallet-walk": {
-      entry: "simulations/wallet-walk.ts",
+      entry: "test/simulations/wallet-walk.ts",
       summary: "random actions in the web wallet",
       needs: ["Chromium"],
       tiers: {
@@ -145,7 +145,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     long: {
-      entry: "simulations/long-tests.ts",
+      entry: "test/simulations/long-tests.ts",
       summary: "the long tier of test files",
       needs: TIER_NEEDS.long,
       tiers: {
@@ -154,7 +154,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     fog: {
-      entry: "simulations/fog-test.ts",
+      entry: "test/simulations/fog-test.ts",
       summary: "payments while Fog servers stop, lag, fail over, rotate keys and are restored",
       needs: ["PostgreSQL", "HAProxy"],
       tiers: {
@@ -169,7 +169,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     exchange: {
-      entry: "simulations/exchange-test.ts",
+      entry: "test/simulations/exchange-test.ts",
       summary: "an exchange whose wallet service crashes and is restored",
       needs: ["PostgreSQL"],
       tiers: {
@@ -178,7 +178,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     proofs: {
-      entry: "simulations/proof-mutations.ts",
+      entry: "test/simulations/proof-mutations.ts",
       summary: "forged transactions, and changes to the verifier and the curve kernel",
       tiers: {
         nightly: {
@@ -193,7 +193,7 @@ export const SIMULATIONS: Catalog = {
       },
     },
     deployment: {
-      entry: "simulations/deployment-test.ts",
+      entry: "test/simulations/deployment-test.ts",
       summary: "the rendered Helm chart, systemd units and Fog playbook, in Linux namespaces",
       needs: ["Helm 4", "PostgreSQL", "HAProxy", "OpenSSL", "iproute2", "curl", "user namespaces"],
       tiers: {

@@ -12,7 +12,7 @@ import {
 import { listImports, listShownNames } from "./user-docs.ts";
 
 /** The path of the checked-in list, relative to the root. */
-export const PUBLIC_NAMES_FILE = "integration/public-names.txt";
+export const PUBLIC_NAMES_FILE = "test/integration/public-names.txt";
 
 interface PublicName extends ModuleExport {
   /** The entry point's subpath in the combined package, such as `sdk/files`. */

@@ -19,8 +19,9 @@ test("only a run of the whole slow tier looks for unused code, and only in its f
 });
 
 test("the upstream tier, which may use the network, runs only if it is named", () => {
-  for (const args of ["", "conformance/", "-t quote"]) expect(plan("", args).tiers).not.toContain("upstream");
-  for (const args of ["conformance/upstream/", "sgx.upstream.test.ts"])
+  for (const args of ["", "test/conformance/", "-t quote"])
+    expect(plan("", args).tiers).not.toContain("upstream");
+  for (const args of ["test/conformance/upstream/", "sgx.upstream.test.ts"])
     expect(plan("", args).tiers).toContain("upstream");
   expect(plan("", "upstream sgx")).toMatchObject({ tiers: ["upstream"], files: ["sgx"] });
 });

@@ -5,10 +5,10 @@ test("prints one line per skip reason, then the failures, and ends with the coun
   const summary = formatSummary({
     passed: 7,
     skipped: [
-      { file: "conformance/sgx.test.ts", reason: "no vectors" },
-      { file: "integration/send.test.ts", reason: "no browser" },
-      { file: "conformance/sgx.test.ts", reason: "no vectors" },
-      { file: "conformance/ias.test.ts", reason: "no vectors" },
+      { file: "test/conformance/sgx.test.ts", reason: "no vectors" },
+      { file: "test/integration/send.test.ts", reason: "no browser" },
+      { file: "test/conformance/sgx.test.ts", reason: "no vectors" },
+      { file: "test/conformance/ias.test.ts", reason: "no vectors" },
     ],
     failures: [{ where: "a.test.ts > adds", reason: "expected 2\ngot 3" }],
   });

@@ -8,16 +8,7 @@ export const TIERS = ["unit", "slow", "upstream", "network", "postgres", "browse
 export type Tier = (typeof TIERS)[number];
 
 /** The directories in which the test runner looks for tests. */
-export const TEST_DIRECTORIES = [
-  "apps",
-  "bench",
-  "conformance",
-  "integration",
-  "packages",
-  "scripts",
-  "simulations",
-  "testkit",
-];
+export const TEST_DIRECTORIES = ["apps", "bench", "packages", "scripts", "test"];
 
 /** The tiers whose tests need no server, and must not listen on a port. They differ only in their duration. */
 export const OFFLINE_TIERS: readonly Tier[] = ["unit", "slow"];

@@ -17,8 +17,8 @@ import {
 } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { blockVersion, createTxOut, fakeFogHint, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
-import { generateOnce } from "../../../testkit/ledger/generate-once.ts";
-import { contentsOf, pointsFrom } from "../../../testkit/ledger/synthetic-outputs.ts";
+import { generateOnce } from "../../../test/testkit/ledger/generate-once.ts";
+import { contentsOf, pointsFrom } from "../../../test/testkit/ledger/synthetic-outputs.ts";
 import { createBlockSigner, type EvidenceKind } from "./nodes.ts";
 
 /** The accounts that the chain pays in turn, one in every `DEPOSIT_INTERVAL` blocks. */

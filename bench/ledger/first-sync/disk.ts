@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { sum } from "../../../testkit/runs/process-tree.ts";
+import { sum } from "../../../test/testkit/runs/process-tree.ts";
 
 /** The position of the completed write requests in a block device's `stat` file. */
 const WRITES_FIELD = 4;

@@ -8,7 +8,7 @@ import {
   readCpuMs,
   readPrivateMemory,
   readWrites,
-} from "../../../testkit/runs/process-tree.ts";
+} from "../../../test/testkit/runs/process-tree.ts";
 
 /** Sampling takes CPU time from the measured program, so it is infrequent. */
 const SAMPLE_MS = 200;

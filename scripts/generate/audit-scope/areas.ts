@@ -40,9 +40,9 @@ export const SCOPE: Scope = {
       risk: "leak keys, or pay a wrong address",
       directories: ["packages/base/crypto", "packages/base/wire", "packages/protocol/account"],
       checks: {
-        "Reference vectors": "conformance/README.md",
+        "Reference vectors": "test/conformance/README.md",
         "randomness checks": "docs/internals/randomness.md#source-checks",
-        fuzzing: "simulations/fuzz/README.md",
+        fuzzing: "test/simulations/fuzz/README.md",
       },
     },
     {
@@ -52,7 +52,7 @@ export const SCOPE: Scope = {
       checks: {
         "Tests of each rule": "docs/internals/rules.md",
         forgeries: "docs/internals/forgery-testing.md",
-        "reference vectors": "conformance/reference",
+        "reference vectors": "test/conformance/reference",
       },
     },
     {
@@ -60,8 +60,8 @@ export const SCOPE: Scope = {
       risk: "expose secrets to a host",
       directories: ["packages/protocol/attestation", "packages/protocol/connection", "packages/node/enclave"],
       checks: {
-        "SGX evidence": "conformance/upstream/sgx.upstream.test.ts",
-        "recorded session": "conformance/upstream/sessions.upstream.test.ts",
+        "SGX evidence": "test/conformance/upstream/sgx.upstream.test.ts",
+        "recorded session": "test/conformance/upstream/sessions.upstream.test.ts",
         "Gramine runs": "docs/internals/testing.md#gramine",
       },
     },
@@ -70,9 +70,9 @@ export const SCOPE: Scope = {
       risk: "fork the chain, allow a double spend, or reveal rings",
       directories: ["packages/protocol/scp", "packages/node/consensus"],
       checks: {
-        "Reference scenarios": "conformance/reference/slots.test.ts",
-        "Byzantine simulation": "simulations/consensus",
-        "power cuts": "integration/failures/power-cut.network.test.ts",
+        "Reference scenarios": "test/conformance/reference/slots.test.ts",
+        "Byzantine simulation": "test/simulations/consensus",
+        "power cuts": "test/integration/failures/power-cut.network.test.ts",
       },
     },
     {
@@ -80,9 +80,9 @@ export const SCOPE: Scope = {
       risk: "accept false blocks, or forget a spend",
       directories: ["packages/protocol/ledger", "packages/node/ledger-store", "packages/node/ledger-sync"],
       checks: {
-        "Block vectors": "conformance/reference/blocks.test.ts",
-        forks: "integration/failures/fork.network.test.ts",
-        "kill tests": "simulations/kill",
+        "Block vectors": "test/conformance/reference/blocks.test.ts",
+        forks: "test/integration/failures/fork.network.test.ts",
+        "kill tests": "test/simulations/kill",
       },
     },
     {
@@ -109,8 +109,8 @@ export const SCOPE: Scope = {
       risk: "leak keys, or sign a wrong transaction",
       directories: listInside(SDK, ["signing", "store", "key-store", "files", "offline", "ledger-device"]),
       checks: {
-        "Released stores": "integration/compatibility/released-wallets.network.test.ts",
-        "signing vectors": "conformance/reference/unsigned-transactions.test.ts",
+        "Released stores": "test/integration/compatibility/released-wallets.network.test.ts",
+        "signing vectors": "test/conformance/reference/unsigned-transactions.test.ts",
       },
     },
     {
@@ -118,8 +118,8 @@ export const SCOPE: Scope = {
       risk: "pay twice, report a false outcome, or reveal an input",
       directories: listInside(SDK, ["payments", "gifts", "swaps"]),
       checks: {
-        "Exhaustive check": "simulations/payment-model/README.md",
-        "wallet simulation": "simulations/wallet/README.md",
+        "Exhaustive check": "test/simulations/payment-model/README.md",
+        "wallet simulation": "test/simulations/wallet/README.md",
         "mutation tests": "docs/internals/mutation-testing.md#payment-state-machine-and-evidence",
       },
     },
@@ -128,9 +128,9 @@ export const SCOPE: Scope = {
       risk: "miss funds, misread an amount, or expose a wallet or its keys",
       directories: ["packages/protocol/fog", "packages/wallet/sdk", "packages/wallet/client"],
       checks: {
-        "Balance scenario": "conformance/upstream/fog-balance.upstream.test.ts",
+        "Balance scenario": "test/conformance/upstream/fog-balance.upstream.test.ts",
         "privacy tests": "docs/fog-privacy.md",
-        "service client tests": "integration/service-client",
+        "service client tests": "test/integration/service-client",
       },
     },
     {
@@ -146,14 +146,17 @@ export const SCOPE: Scope = {
         "shards",
         "site",
       ]),
-      checks: { "Failover simulation": "simulations/fog/README.md", "Fog tests": "integration/fog" },
+      checks: {
+        "Failover simulation": "test/simulations/fog/README.md",
+        "Fog tests": "test/integration/fog",
+      },
     },
     {
       name: "Wallet service",
       risk: "credit or pay twice, bypass a limit, or lose keys",
       directories: listInside(SERVICE, ["guard", "engine", "model", "storage", "operations"]),
       checks: {
-        "Exchange test": "simulations/exchange/README.md",
+        "Exchange test": "test/simulations/exchange/README.md",
         "mutation tests": "docs/internals/mutation-testing.md#api-key-limits-and-approvals",
       },
     },
@@ -167,8 +170,8 @@ export const SCOPE: Scope = {
         "packages/base/documents",
       ],
       checks: {
-        "Hostile requests": "simulations/hostile",
-        "proxy tests": "integration/apps/cli-proxy.long.test.ts",
+        "Hostile requests": "test/simulations/hostile",
+        "proxy tests": "test/integration/apps/cli-proxy.long.test.ts",
       },
     },
     {
@@ -176,8 +179,8 @@ export const SCOPE: Scope = {
       risk: "leak keys, or send an unreviewed payment",
       directories: ["apps/wallet", "apps/ui"],
       checks: {
-        "Random walk": "simulations/wallet-ui/README.md",
-        "vault tests": "integration/apps/vault.browser.test.ts",
+        "Random walk": "test/simulations/wallet-ui/README.md",
+        "vault tests": "test/integration/apps/vault.browser.test.ts",
       },
     },
     {
@@ -185,9 +188,9 @@ export const SCOPE: Scope = {
       risk: "expose key files, repeat a payout, or misconfigure a server",
       directories: ["apps/cli"],
       checks: {
-        "Wallet commands": "integration/apps/cli-wallet.network.test.ts",
-        payouts: "integration/failures/payout.long.test.ts",
-        "operator procedures": "integration/operators",
+        "Wallet commands": "test/integration/apps/cli-wallet.network.test.ts",
+        payouts: "test/integration/failures/payout.long.test.ts",
+        "operator procedures": "test/integration/operators",
       },
     },
   ],

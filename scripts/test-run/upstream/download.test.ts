@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { readUpstream } from "../../../conformance/upstream/files.ts";
+import { readUpstream } from "../../../test/conformance/upstream/files.ts";
 import { createDirectory, createRepository } from "../testing/repository.ts";
 import { checkFiles, downloadFiles, UnreachableError } from "./download.ts";
 

@@ -1,8 +1,8 @@
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempDisposableSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { findProblem, readIfExists } from "../../../conformance/upstream/files.ts";
-import type { Source } from "../../../conformance/upstream/sources.ts";
+import { findProblem, readIfExists } from "../../../test/conformance/upstream/files.ts";
+import type { Source } from "../../../test/conformance/upstream/sources.ts";
 
 /** The time limit of one Git command. A firewall may drop a connection without an error. */
 const TIMEOUT_MS = 60_000;

@@ -4,8 +4,8 @@ import {
   DIRECTORY_VARIABLE,
   DOWNLOAD_DIRECTORY,
   findSuppliedDirectory,
-} from "../../../conformance/upstream/files.ts";
-import { SOURCES } from "../../../conformance/upstream/sources.ts";
+} from "../../../test/conformance/upstream/files.ts";
+import { SOURCES } from "../../../test/conformance/upstream/sources.ts";
 import { checkFiles, downloadFiles, UnreachableError } from "./download.ts";
 
 export interface UpstreamProblem {
@@ -41,7 +41,7 @@ export async function prepareUpstreamFiles(signal: AbortSignal): Promise<Upstrea
     } catch (error) {
       if (!(error instanceof Error)) throw error;
       const isUnreachable = error instanceof UnreachableError;
-      const advice = `\ncheck your connection, or set ${DIRECTORY_VARIABLE} to a directory with the files; see conformance/README.md`;
+      const advice = `\ncheck your connection, or set ${DIRECTORY_VARIABLE} to a directory with the files; see test/conformance/README.md`;
       return { reason: error.message + (isUnreachable ? advice : ""), isUnreachable };
     }
   }

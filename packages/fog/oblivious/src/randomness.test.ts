@@ -1,4 +1,4 @@
-// integration/enclave-traces checks what the kernel does with an injected source. These tests cover the default source.
+// test/integration/enclave-traces checks what the kernel does with an injected source. These tests cover the default source.
 import { aesGcm, bytesToHex } from "@mobilecoin-ts/crypto";
 import { RandomnessAudit } from "@mobilecoin-ts/curve/internal";
 import { expect, test, vi } from "vitest";

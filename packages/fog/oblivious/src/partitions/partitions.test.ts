@@ -5,7 +5,7 @@ import { BatchRouter } from "./batch-router.ts";
 import { createPartitionTasks } from "./partition.ts";
 import { computeShareSize } from "./share-size.ts";
 
-// These tests check results. The privacy tests are in integration/enclave-traces, which can import the enclaves' sizes.
+// These tests check results. The privacy tests are in test/integration/enclave-traces, which can import the enclaves' sizes.
 
 const SIZES = { keySize: 8, valueSize: 24 };
 const open = (partitions: number, capacity: number) => openPartitions({ ...SIZES, capacity }, partitions);

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parseConnectionString } from "./connection-string.ts";
 import { PostgresServer } from "./server.ts";
 
-// integration/postgres/libpq.postgres.test.ts compares connections with psql. These tests do not connect.
+// test/integration/postgres/libpq.postgres.test.ts compares connections with psql. These tests do not connect.
 
 test.for([
   ["postgres://fog:hunter2@db/recovery", "fog@db:5432/recovery"],

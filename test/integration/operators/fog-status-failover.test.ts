@@ -1,0 +1,89 @@
+import { formatReport } from "@mobilecoin-ts/fog-site/internal";
+import { expect, test } from "vitest";
+import { Findings } from "../../../apps/cli/src/commands/doctor/findings.ts";
+import { checkFailover } from "../../../apps/cli/src/commands/fog/status/check-failover.ts";
+import { labelHost, THIS_HOST } from "../../../apps/cli/src/commands/fog/status/check-host.ts";
+import {
+  checkImpairments,
+  postponeRestore,
+  qualifyAnswer,
+} from "../../../apps/cli/src/commands/fog/status/check-impairments.ts";
+import { parseSamples } from "../../../apps/cli/src/health/samples.ts";
+import { listHostMetrics, listRotatingHostMetrics } from "../../testkit/monitoring/ingest-metrics.ts";
+
+const host = (reason: string) => listHostMetrics({ "01": reason });
+const rotating = listRotatingHostMetrics;
+const IMPAIRED = formatReport({ impairment: "chain", serving: true });
+const DEAD = undefined;
+
+test.for<[title: string, own: string[], others: (string[] | undefined)[], ok: boolean, problems: string[]]>([
+  ["a single host", host("active"), [], false, []],
+  ["the active host of a pair", host("active"), [host("none")], true, []],
+  ["the backup of a pair", host("none"), [host("active")], true, []],
+  ["a pair with a long-gone third host", host("active"), [host("none"), DEAD], true, []],
+  ["a dead backup", host("active"), [DEAD], false, ["host0"]],
+  ["a dead active host", host("none"), [DEAD], false, ["ingress key 01", "host0"]],
+  ["a backup that is behind", host("active"), [host("ledger")], false, []],
+  ["an impaired backup", host("active"), [[...host("none"), IMPAIRED]], false, []],
+  ["an impaired active host", host("none"), [[...host("active"), IMPAIRED]], false, []],
+  ["a rotation", rotating("active", "none"), [rotating("none", "active")], true, []],
+  ["a new key without a backup", rotating("active", "active"), [rotating("none", "noKey")], false, []],
+  [
+    "an old key that no host scans",
+    rotating("none", "active"),
+    [rotating("none", "none")],
+    false,
+    ["ingress key 01"],
+  ],
+])("failover with %s", ([, own, others, ok, problems]) => {
+  const hosts = others.map((lines, i) => ({
+    address: `host${i}`,
+    isRunning: lines !== DEAD,
+    metrics: lines?.join("\n"),
+  }));
+  const samples = [{ address: THIS_HOST, metrics: own.join("\n") }, ...hosts].flatMap(
+    ({ address, metrics = "" }) => labelHost(parseSamples(metrics), address),
+  );
+  const keys = [...new Set(samples.flatMap(({ labels }) => labels.ingress_key ?? []))].map((key) => ({
+    key,
+    isActiveHere: false,
+  }));
+  const findings = new Findings();
+  const result = { findings, state: { samples }, isServing: true, keyStatus: { keys, hosts, problems: [] } };
+
+  const answer = checkFailover(findings, result, false);
+  expect(answer.ok).toBe(ok);
+  expect(answer.detail.includes("does not cover losing the database")).toBe(ok);
+  expect(findings.all.map(({ about }) => about)).toEqual(problems);
+});
+
+test.for([
+  [THIS_HOST, true, false],
+  [THIS_HOST, false, null],
+  ["other", true, false],
+  ["other", false, true],
+] as const)(
+  "if %s is impaired and in service is %s, a successful sync counts as %s",
+  ([name, serving, ok]) => {
+    const report = { impairment: "database", serving } as const;
+    const hosts = [{ address: name, isRunning: false, metrics: formatReport(report) }];
+    const reports =
+      name === THIS_HOST ? { health: report } : { keyStatus: { keys: [], hosts, problems: [] } };
+    const findings = new Findings();
+    const impaired = checkImpairments(findings, { findings, state: {}, isServing: true, ...reports });
+
+    expect(findings.all).toMatchObject([{ kind: "problem", about: name }]);
+    expect(qualifyAnswer({ ok: true, detail: "" }, impaired).ok).toBe(ok);
+    const missingKey = {
+      kind: "problem",
+      about: "",
+      what: "",
+      advice: "run mobilecoin fog restore",
+      code: "restoreKey",
+    } as const;
+    expect(postponeRestore(missingKey, impaired).advice).toContain(`repair ${name}`);
+    expect(postponeRestore(missingKey, [])).toBe(missingKey);
+    const other = { ...missingKey, code: undefined };
+    expect(postponeRestore(other, impaired)).toBe(other);
+  },
+);
