@@ -11,14 +11,11 @@ import { milliseconds, Narrator, timed } from "./narrator.ts";
 import { showViews } from "./payment-views.ts";
 import { showPayments } from "./payments.ts";
 import { verifyRealBlocks } from "./real-blocks.ts";
-import { findVectorsDirectory } from "./vectors-directory.ts";
 
 export interface DemoOptions {
   /** The archive files of real blocks to verify, in chain order. */
   readonly archives: readonly string[];
   readonly print: (line: string) => void;
-  /** The directory of the test vectors, which contain main network blocks. */
-  readonly vectors?: string;
 }
 
 /**
@@ -30,7 +27,7 @@ export async function runDemo(options: DemoOptions): Promise<void> {
   const narrator = new Narrator(options.print);
   const { ms } = await timed(async () => {
     try {
-      await verifyRealBlocks(narrator, options.archives, options.vectors ?? findVectorsDirectory());
+      if (options.archives.length > 0) await verifyRealBlocks(narrator, options.archives);
       await playOnTemporaryNetwork(narrator);
     } catch (cause) {
       if (cause instanceof CliError) throw cause;
