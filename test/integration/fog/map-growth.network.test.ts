@@ -7,9 +7,8 @@ import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
 import { inThisProcess } from "../../../apps/cli/src/commands/fog/run/parts.ts";
-import { initSite } from "../../../apps/cli/src/commands/fog/setup/init-site.ts";
 import { readMapCosts } from "../../../apps/cli/src/commands/fog/site/map-costs.ts";
-import { prepareSite } from "../../../apps/cli/src/commands/fog/testing/site-fixture.ts";
+import { initTestSite, prepareSite } from "../../../apps/cli/src/commands/fog/testing/site-fixture.ts";
 import { selectGauge } from "../../../apps/cli/src/health/chain-queries.ts";
 import { parseSamples } from "../../../apps/cli/src/health/samples.ts";
 import { TestChain } from "../../../packages/fog/ingest/src/testing/test-chain.ts";
@@ -17,7 +16,7 @@ import { TestChain } from "../../../packages/fog/ingest/src/testing/test-chain.t
 test("view restarts to grow if a larger map fits, and waits for a loading host unless it is full", async () => {
   const { parent, options } = await prepareSite();
   await using database = await RecoveryDatabase.embedded();
-  const { site } = await initSite(options);
+  const { site } = await initTestSite(options);
   await using chain = new TestChain(join(parent, "chain"));
   const blocks = ledgerBlocks({ ledger: chain.ledger, timestamps: signatureTimestamps(chain.ledger) });
   await database.newIngressKey(new Uint8Array(32).fill(1), 1n);

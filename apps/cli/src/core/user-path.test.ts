@@ -1,9 +1,8 @@
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { Command } from "commander";
 import { expect, test } from "vitest";
-import { readUserPaths, userPath } from "./user-path.ts";
+import { userPath } from "./user-path.ts";
 
 /** An absolute path, which includes a drive on Windows. */
 const SRV = resolve("/srv");
@@ -35,24 +34,4 @@ test("leaves server URLs unchanged", () => {
   }
   if (process.platform === "win32") expect(userPath("file://elsewhere/a/b")).toBe("\\\\elsewhere\\a\\b");
   else expect(() => userPath("file://elsewhere/a")).toThrow(/host/);
-});
-
-test("resolves only the options and arguments that are paths", () => {
-  const seen: unknown[] = [];
-  const program = new Command();
-  program
-    .command("sign [files...]")
-    .option("--key <file...>", "", ["none"])
-    .option("--out <folder>")
-    .option("--name <name>")
-    .option("--size <file>", "", (text: string) => text.length)
-    .action((files: unknown, options: unknown) => void seen.push(files, options));
-  readUserPaths(program);
-  const commandLine = "sign ~/a ~/b --key ~/c --key=~/d --out=~/e --name ~/f --size ~/g";
-  program.parse(commandLine.split(" "), { from: "user" });
-  const home = (name: string) => join(homedir(), name);
-  expect(seen).toEqual([
-    ["a", "b"].map(home),
-    { key: ["c", "d"].map(home), out: home("e"), name: "~/f", size: 3 },
-  ]);
 });

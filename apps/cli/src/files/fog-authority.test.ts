@@ -8,7 +8,6 @@ import { afterAll, describe, expect, test } from "vitest";
 import { planAuthority } from "../commands/fog/setup/authority.ts";
 import { formatKey } from "../commands/fog/setup/certificates.ts";
 import { listSiteFiles } from "../commands/fog/site/site-files.ts";
-import { fogOf } from "../reference/key-generation.ts";
 import { readAuthoritySpki } from "./fog-authority.ts";
 import { describeFog } from "./trust-files.ts";
 
@@ -62,12 +61,7 @@ function save(contents: string | Uint8Array, name = "authority"): string {
 
 describe.each([
   ["network describe", (file: string) => describeFog(REPORT_URL, file).authoritySpki],
-  [
-    "keygen and sample-keys",
-    (fogAuthorityRoot: string) =>
-      fogOf({ fogReportUrl: REPORT_URL, fogReportId: "", fogAuthorityRoot, seed: new Uint8Array(32) })
-        ?.authoritySpki,
-  ],
+  ["keygen and sample-keys", readAuthoritySpki],
 ])("%s", (_, read) => {
   test.each([
     ["a single certificate", formatPem(root)],

@@ -2,7 +2,12 @@ import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { archiveSource, Watcher, WatcherDb, type WatcherOptions } from "@mobilecoin-ts/ledger-sync";
 import type { Closeable, Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { archiveUrl } from "./archive-url.ts";
-import type { NetworkSourceOptions } from "./network-source.ts";
+
+interface WatchOptions {
+  readonly txSourceUrl: readonly string[];
+  /** The time between polls, in seconds. */
+  readonly pollInterval: number;
+}
 
 interface WatchContext extends Pick<WatcherOptions, "newestBlockIndex"> {
   readonly log: Logger;
@@ -16,7 +21,7 @@ interface WatchContext extends Pick<WatcherOptions, "newestBlockIndex"> {
  */
 export function watchArchives(
   directory: string,
-  { txSourceUrl, pollInterval }: Pick<NetworkSourceOptions, "txSourceUrl" | "pollInterval">,
+  { txSourceUrl, pollInterval }: WatchOptions,
   { ledger, ...observed }: WatchContext,
 ): Closeable & { readonly db: WatcherDb } {
   const db = new WatcherDb(directory, txSourceUrl.map(archiveUrl));

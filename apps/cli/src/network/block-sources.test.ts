@@ -1,7 +1,6 @@
 import { mainnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
 import { archivesOf, openBlockSources, peersOf } from "./block-sources.ts";
-import { withOverrides } from "./trusted-network.ts";
 
 // Opening the sources sends nothing, because connections are established by the first call.
 
@@ -22,19 +21,4 @@ test("the main network's preset supplies a quorum of 7 of 10 nodes and their arc
     false,
     true,
   ]);
-});
-
-test("specified peers and archives replace those of the preset", () => {
-  const peer = ["mc://node.test/"];
-  expect(peersOf(withOverrides(mainnet, { chainId: "main", peer }))).toEqual({ peers: peer });
-  expect(archivesOf(mainnet, ["/archive"])).toEqual(["/archive"]);
-  expect(() => archivesOf(undefined, [])).toThrow("--tx-source-url is required");
-});
-
-test("servers trust the enclave signer of the main network unless the enclaves are pinned", () => {
-  expect(withOverrides(mainnet, { chainId: "main" }).trust.consensus).toMatchObject([
-    { kind: "mrEnclave" },
-    { kind: "mrSigner", productId: 1, minimumSvn: 10 },
-  ]);
-  expect(withOverrides(mainnet, { chainId: "main", pinEnclaves: true }).trust).toEqual(mainnet.trust);
 });

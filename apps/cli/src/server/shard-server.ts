@@ -13,7 +13,8 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import { required } from "../options/service-options.ts";
 import { parseWholeNumber } from "../options/shared-options.ts";
 import { printLine, type Terminal } from "../terminal/terminal.ts";
-import { addEnclaveOptions, type EnclaveOptions, enclaveSite } from "./enclave-options.ts";
+import { addEnclaveOptions } from "./enclave-options.ts";
+import { type EnclaveOptions, enclaveSite } from "./enclave-site.ts";
 import {
   type AdminRoutes,
   addServerOptions,

@@ -11,11 +11,11 @@ import { blockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { findQuorumSplit } from "../../network/quorum-split.ts";
 import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
-import { addEnclaveOptions, type EnclaveOptions, enclaveSite } from "../../server/enclave-options.ts";
+import { addEnclaveOptions } from "../../server/enclave-options.ts";
+import { enclaveSite } from "../../server/enclave-site.ts";
 import {
   addTokenOptions,
   adminOption,
@@ -29,35 +29,21 @@ import { addSimulationOptions } from "../../server/simulation-options.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printLine } from "../../terminal/terminal.ts";
 import { HEX_KEY, parseSignerKey, parseTrustRoot } from "./node-keys.ts";
+import type { NodeSettings } from "./node-settings.ts";
 
 const MAX_WORKERS = 256;
 
-export interface NodeOptions extends EnclaveOptions, TokenOptions {
+interface NodeOptions extends NodeSettings, TokenOptions {
   readonly enclaveWorkers?: number;
-  readonly chainId: string;
-  readonly peerResponderId: string;
-  readonly clientResponderId: string;
-  /**
-   * The message-signing key. It is validated after argument parsing, because the parser's errors would echo the key.
-   */
-  readonly msgSignerKey: string;
-  readonly network: string;
   readonly peerListenUri: ServiceUri;
   readonly clientListenUri: ServiceUri;
   readonly adminListenUri?: ServiceUri;
-  readonly ledgerPath: string;
-  readonly originBlockPath?: string;
   readonly scpDebugDump?: string;
   readonly sealedBlockSigningKey: string;
-  readonly tokens?: string;
-  readonly blockVersion: number;
   readonly haltAtBlock?: number;
   readonly lostVotes?: boolean;
   readonly unsafeQuorum?: boolean;
   readonly clientTrackingCapacity: number;
-  readonly mintingTrustRoot?: Uint8Array;
-  readonly feeSpendPublicKey?: Uint8Array;
-  readonly feeViewPublicKey?: Uint8Array;
   readonly corsOrigins?: CorsPolicy;
   readonly log: string;
 }
@@ -223,6 +209,7 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
   } = await import("@mobilecoin-ts/consensus");
   const { compileEarly, SealedKeyFile, startValidator } = await import("@mobilecoin-ts/consensus/node");
   const { LedgerStore } = await import("@mobilecoin-ts/ledger-store");
+  const { findQuorumSplit } = await import("../../network/quorum-split.ts");
   const { readFeeRecipient, requireSafeFirstStart } = await import("./start-checks.ts");
   const { chainId, peerResponderId, clientResponderId } = options;
   const messageSigningSeed = parseSignerKey(options.msgSignerKey);

@@ -26,7 +26,7 @@ import type { BlockVersion } from "@mobilecoin-ts/transaction";
 import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
 import type { SharedOptions } from "../../options/shared-options.ts";
-import { REFERENCE_ROOT, type SimulationOptions, simulationOf } from "../../server/simulation-options.ts";
+import { REFERENCE_ROOT, type SimulationOptions, simulationOf } from "../../server/simulation.ts";
 import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { removeWalletStores } from "../../wallet/wallet-stores.ts";
 import { phoneUrls, startPhoneGateway } from "./phone-gateway.ts";

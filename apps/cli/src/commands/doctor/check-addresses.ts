@@ -1,45 +1,43 @@
 import type { Network } from "@mobilecoin-ts/sdk";
 import { SERVICES, type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
-import { interruptible } from "../../core/interruptible.ts";
-import { Progress } from "../../terminal/progress.ts";
 import { checkDatabase } from "./check-database.ts";
 import { checkServers } from "./check-servers.ts";
 import type { Findings } from "./findings.ts";
 import type { NetworkCheck } from "./network-step.ts";
 import { Secrets } from "./secrets.ts";
-import {
-  type CheckSettings,
-  DEFAULT_TIMEOUT_SECONDS,
-  NETWORK_TIMEOUT_SECONDS,
-  type Server,
-} from "./server-check.ts";
+import { DEFAULT_TIMEOUT_SECONDS, NETWORK_TIMEOUT_SECONDS, type Server } from "./server-check.ts";
 
 /** Matches both formats of a PostgreSQL connection string. */
 const DATABASE_URL = /^(?:postgres(?:ql)?:\/\/|\s*\w+\s*=)/;
 const KINDS = Object.keys(SERVICES) as readonly ServiceKind[];
-const PROGRESS_INTERVAL_MS = 200;
 
-export interface AddressOptions {
+interface AddressOptions {
   readonly chainId?: string;
-  readonly network?: string;
+  readonly network?: Network | undefined;
   /** The deadline for each call, in seconds. */
   readonly timeout?: number;
 }
 
+/** Runs the check of a whole network, which takes long enough to show its `steps` and to be interrupted. */
+export type WatchCheck = (
+  steps: NetworkCheck["steps"],
+  check: (signal: AbortSignal) => Promise<void>,
+) => Promise<void>;
+
 /**
  * Checks the running servers at the given addresses. If there are none, checks everything in the network description.
- * Returns the description, if there is one.
+ * If `watch` interrupts that check, `findings` has the results so far.
+ *
+ * @throws CliError if an address is invalid, or if there is nothing to check
  */
 export async function checkAddresses(
   findings: Findings,
   addresses: readonly string[],
   options: AddressOptions,
-): Promise<Network | undefined> {
-  const network =
-    options.network === undefined
-      ? undefined
-      : await (await import("../../network/named-network.ts")).networkNamed(options.network);
+  watch: WatchCheck = (_, check) => check(new AbortController().signal),
+): Promise<void> {
+  const { network } = options;
   const isWholeNetwork = addresses.length === 0;
   if (isWholeNetwork && network === undefined) {
     throw new CliError("no server was specified", {
@@ -54,8 +52,14 @@ export async function checkAddresses(
       (options.timeout ?? (isWholeNetwork ? NETWORK_TIMEOUT_SECONDS : DEFAULT_TIMEOUT_SECONDS)) * 1000,
     secrets: new Secrets(),
   };
-  if (isWholeNetwork && network !== undefined) await checkWithProgress(findings, network, settings);
-  else {
+  if (isWholeNetwork && network !== undefined) {
+    const { checkNetwork } = await import("./check-network.ts");
+    const steps: NetworkCheck["steps"] = { finished: 0, running: new Set() };
+    await watch(steps, async (signal) => {
+      await checkNetwork(findings, { ...settings, network, signal, steps });
+      findings.isInterrupted = signal.aborted;
+    });
+  } else {
     const servers = addresses.filter((text) => !DATABASE_URL.test(text)).map(parseServer);
     const databases = addresses.filter((text) => DATABASE_URL.test(text));
     for (const { href } of servers) settings.secrets.addUrl(href);
@@ -67,28 +71,6 @@ export async function checkAddresses(
       findings.skip("the HTTP transport and the rest of the network description, because URIs were passed");
   }
   findings.redact((message) => settings.secrets.hide(message));
-  return network;
-}
-
-/** Checks a whole network and shows progress. After Ctrl-C, it returns with the results so far. */
-async function checkWithProgress(
-  findings: Findings,
-  network: Network,
-  settings: CheckSettings,
-): Promise<void> {
-  const { checkNetwork } = await import("./check-network.ts");
-  const steps: NetworkCheck["steps"] = { finished: 0, running: new Set() };
-  using progress = new Progress();
-  using _timer = setInterval(() => {
-    const [oldest] = steps.running;
-    const line = `${steps.finished} checks done, ${steps.running.size} running${oldest ? `: ${oldest.name}` : ""}`;
-    // A line that wraps cannot be redrawn.
-    progress.show(line.slice(0, process.stderr.columns || undefined));
-  }, PROGRESS_INTERVAL_MS);
-  await interruptible("run doctor again for a complete report", async (signal) => {
-    await checkNetwork(findings, { ...settings, network, signal, steps });
-    findings.isInterrupted = signal.aborted;
-  });
 }
 
 /** Parses an address. Errors do not repeat it, because it may contain a password. */

@@ -1,7 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Command } from "commander";
 import { expect, onTestFinished, test } from "vitest";
 import { checkOptions } from "./check-options.ts";
 import { Findings } from "./findings.ts";
@@ -17,8 +16,8 @@ test.for([
   onTestFinished(() => rmSync(directory, { recursive: true }));
   mkdirSync(join(directory, "node"));
   symlinkSync(join(directory, "missing"), join(directory, link));
-  const server = new Command("server").option(`${flag} <${flag.endsWith("key") ? "file" : "folder"}>`);
+  const flags = `${flag} <${flag.endsWith("key") ? "file" : "folder"}>`;
   const findings = new Findings();
-  await checkOptions(findings, server.parse([flag, join(directory, path)], { from: "user" }));
+  await checkOptions(findings, "server", [{ name: flag, flags, value: join(directory, path) }]);
   expect(findings.all.filter(({ what }) => what.includes("link to a missing file"))).toHaveLength(count);
 });

@@ -7,8 +7,8 @@ import { probePeers } from "@mobilecoin-ts/consensus/node";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { enclaveSite } from "../../server/enclave-options.ts";
-import type { NodeOptions } from "../consensus-node/command.ts";
+import { enclaveSite } from "../../server/enclave-site.ts";
+import type { NodeSettings } from "../consensus-node/node-settings.ts";
 import { REJECTED_HANDSHAKE_ADVICE } from "./check-consensus.ts";
 import type { Findings } from "./findings.ts";
 
@@ -21,7 +21,7 @@ const HANDSHAKE_TIMEOUT_MS = 13_000;
  */
 export async function checkHandshakes(
   findings: Findings,
-  options: Partial<NodeOptions>,
+  options: Partial<NodeSettings>,
   {
     tokens,
     feeRecipient,

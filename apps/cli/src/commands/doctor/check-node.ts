@@ -16,8 +16,8 @@ import { blockVersion } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../core/cli-error.ts";
 import { findQuorumSplit } from "../../network/quorum-split.ts";
-import type { NodeOptions } from "../consensus-node/command.ts";
 import { findKeyFile, parseSignerKey } from "../consensus-node/node-keys.ts";
+import type { NodeSettings } from "../consensus-node/node-settings.ts";
 import { readFeeRecipient } from "../consensus-node/start-checks.ts";
 import { compareRules, feesOf } from "./check-consensus.ts";
 import { checkFile } from "./check-files.ts";
@@ -31,7 +31,7 @@ import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
 const TIME_LIMIT_MS = DEFAULT_TIMEOUT_SECONDS * 1000;
 
 /** Checks that a consensus node's options are consistent with each other and with its peers and archives. */
-export async function checkNode(findings: Findings, options: Partial<NodeOptions>): Promise<void> {
+export async function checkNode(findings: Findings, options: Partial<NodeSettings>): Promise<void> {
   const { msgSignerKey, ledgerPath, originBlockPath } = options;
   const seed =
     msgSignerKey === undefined
@@ -86,7 +86,7 @@ export async function checkNode(findings: Findings, options: Partial<NodeOptions
     await checkHandshakes(findings, options, { tokens, ...fees }, responding);
 }
 
-function checkFeeKeys(findings: Findings, options: Partial<NodeOptions>) {
+function checkFeeKeys(findings: Findings, options: Partial<NodeSettings>) {
   try {
     return { feeRecipient: readFeeRecipient(options) };
   } catch (error) {
@@ -96,7 +96,7 @@ function checkFeeKeys(findings: Findings, options: Partial<NodeOptions>) {
   }
 }
 
-function checkTokens(findings: Findings, options: Partial<NodeOptions>): TokensConfig | undefined {
+function checkTokens(findings: Findings, options: Partial<NodeSettings>): TokensConfig | undefined {
   const { tokens: file, mintingTrustRoot } = options;
   return findings.trying(
     "--tokens",
@@ -115,7 +115,7 @@ function checkTokens(findings: Findings, options: Partial<NodeOptions>): TokensC
 
 function checkState(
   findings: Findings,
-  { ledgerPath, blockVersion: version = 0 }: Partial<NodeOptions>,
+  { ledgerPath, blockVersion: version = 0 }: Partial<NodeSettings>,
   ledger: LedgerState | undefined,
 ): void {
   if (ledgerPath === undefined) return;
@@ -136,7 +136,7 @@ function checkState(
 
 function checkNetwork(
   findings: Findings,
-  { network: file, peerResponderId }: Partial<NodeOptions>,
+  { network: file, peerResponderId }: Partial<NodeSettings>,
   publicKey: Uint8Array | undefined,
 ): { readonly resolved: ResolvedNetwork; readonly archives: readonly string[] } | undefined {
   if (file === undefined || peerResponderId === undefined) return undefined;

@@ -2,10 +2,7 @@ import { createServer } from "node:net";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { readAdminToken, requireAdminToken } from "@mobilecoin-ts/service/internal";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import type { Command, Option } from "commander";
 import { userPath } from "../../core/user-path.ts";
-import { isRequired } from "../../options/required-options.ts";
-import { type EnclaveOptions, findManifest } from "../../server/enclave-options.ts";
 import { checkDirectory, checkFile, checkLinks, checkTlsFiles } from "./check-files.ts";
 import type { Findings } from "./findings.ts";
 import { DEFAULT_TIMEOUT_SECONDS } from "./server-check.ts";
@@ -15,52 +12,39 @@ const CREATED_BY_SERVERS = new Set(["--sealed-block-signing-key", "--state-file"
 /** The options that point to a read-only ledger. The server never writes to these ledgers. */
 const READ_ONLY_LEDGERS = new Set(["--ledger-db", "--origin-block-path"]);
 
+/** One of a server's options, with its parsed value. */
+export interface ServerOption {
+  /** The long flag, such as `--tokens`. */
+  readonly name: string;
+  /** The flag as the help shows it, such as `--tokens <file>`. The placeholder says whether the value is a path. */
+  readonly flags: string;
+  readonly value: unknown;
+  /** The advice to show if the option is required, but has no value. */
+  readonly adviceIfMissing?: string | undefined;
+}
+
 /** Checks the files, directories, certificates, ports and databases that a server's options refer to. */
-export async function checkOptions(findings: Findings, server: Command): Promise<void> {
-  for (const option of server.options) {
-    const value: unknown = server.getOptionValue(option.attributeName());
-    const name = option.long ?? option.flags;
-    if (value === undefined) {
-      if (isRequired(server, option)) {
-        const variable = option.envVar === undefined ? "" : `, or set ${option.envVar}`;
-        findings.problem(
-          name,
-          "the option is missing",
-          `add ${option.flags}${variable}: ${option.description}`,
-        );
-      }
-      continue;
-    }
+export async function checkOptions(
+  findings: Findings,
+  server: string,
+  options: readonly ServerOption[],
+): Promise<void> {
+  for (const { name, flags, value, adviceIfMissing } of options) {
+    if (value === undefined && adviceIfMissing !== undefined)
+      findings.problem(name, "the option is missing", adviceIfMissing);
     if (value instanceof ServiceUri && name.endsWith("listen-uri"))
       await checkListening(findings, name, value);
     if (typeof value !== "string") continue;
     if (name.endsWith("database-url")) {
       const { checkDatabase } = await import("./check-database.ts");
-      await checkDatabase(findings, value, DEFAULT_TIMEOUT_SECONDS * 1000, server.name());
-    } else await checkPath(findings, option, name, value, server.name());
+      await checkDatabase(findings, value, DEFAULT_TIMEOUT_SECONDS * 1000, server);
+    } else await checkPath(findings, flags, name, value, server);
   }
-  checkGramineManifest(findings, server.opts());
-}
-
-function checkGramineManifest(
-  findings: Findings,
-  { enclaveMode, gramineManifest }: Partial<EnclaveOptions>,
-): void {
-  if (enclaveMode !== "gramine" && enclaveMode !== "gramine-direct") return;
-  const found = findings.trying(
-    "--gramine-manifest",
-    () => findManifest(enclaveMode, gramineManifest),
-    "pass the path, without its extension, of a manifest from mobilecoin enclave manifest",
-  );
-  if (found !== undefined)
-    findings.skip(
-      `the contents of ${found.manifestFile}, which the server compares with its options at startup`,
-    );
 }
 
 async function checkPath(
   findings: Findings,
-  { flags }: Option,
+  flags: string,
   name: string,
   value: string,
   server: string,

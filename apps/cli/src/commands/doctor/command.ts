@@ -4,16 +4,26 @@ import { CliError } from "../../core/cli-error.ts";
 import { hidePasswords } from "../../core/hide-passwords.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
 import { userPath } from "../../core/user-path.ts";
+import { isRequired } from "../../options/required-options.ts";
 import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { resolveCommand } from "../../reference/programs.ts";
-import { checkNodeRelease } from "./check-node-release.ts";
-import { checkOptions } from "./check-options.ts";
-import { Findings, PROBLEMS_FOUND } from "./findings.ts";
+import type { ServerOption } from "./check-options.ts";
+import type { Findings } from "./findings.ts";
+import { PROBLEMS_FOUND } from "./format-finding.ts";
+import { printFindings } from "./print-findings.ts";
 import { DEFAULT_TIMEOUT_SECONDS, NETWORK_TIMEOUT_SECONDS } from "./server-check.ts";
+import { showProgress } from "./show-progress.ts";
 
 /** Matches a URI, an option or a `keyword=value` connection string, none of which can start a server command. */
 const NOT_A_COMMAND = /^(?:[a-z][a-z0-9-]*:\/\/|--|\s*\w+\s*=)/;
 const MAX_TIMEOUT_SECONDS = 3600;
+
+interface RunningServerOptions {
+  readonly network?: string;
+  readonly chainId?: string;
+  readonly timeout?: number;
+  readonly saveReport?: string;
+}
 
 /** A function that builds the program and fully loads the command that the arguments select. */
 export type BuildProgram = (args: readonly string[], context: CommandContext) => Promise<Command>;
@@ -54,12 +64,13 @@ Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} if any are, and ${INT
 `,
     )
     .action(async (args: readonly string[], { json = false }: { readonly json?: boolean }) => {
+      const { Findings } = await import("./findings.ts");
       const findings = new Findings();
-      const print = () => findings.print(context.terminal, json);
+      const print = () => printFindings(context.terminal, findings, json);
       if (NOT_A_COMMAND.test(args[0] ?? "")) await checkRunningServers(findings, program, args, print);
       else {
         using resolved = resolveCommand(args);
-        await checkConfiguration(findings, await build(resolved.words, context), resolved.words);
+        await checkCommandLine(findings, await build(resolved.words, context), resolved.words);
         print();
       }
       if (findings.isInterrupted) process.exitCode = INTERRUPTED;
@@ -83,15 +94,19 @@ async function checkRunningServers(
     .option("--timeout <s>", "", parseWholeNumber(1, MAX_TIMEOUT_SECONDS))
     .option("--save-report <file>", "", (path) => userPath(path));
   await command.parseAsync([...args], { from: "user" });
-  const { saveReport: file } = command.opts<{ saveReport?: string }>();
+  const { saveReport: file, network: name, ...options } = command.opts<RunningServerOptions>();
   if (file !== undefined) requireReportFile(file);
-  const network = await checkAddresses(findings, command.args, command.opts());
+  const network =
+    name === undefined
+      ? undefined
+      : await (await import("../../network/named-network.ts")).networkNamed(name);
+  await checkAddresses(findings, command.args, { ...options, network }, showProgress);
   // Print first, so that the results are not lost if the file cannot be written.
   print();
   if (file !== undefined) saveReport(file, findings, network);
 }
 
-async function checkConfiguration(
+async function checkCommandLine(
   findings: Findings,
   program: Command,
   args: readonly string[],
@@ -114,16 +129,26 @@ async function checkConfiguration(
     return;
   }
   for (const option of mandatory) option.mandatory = true;
-  checkNodeRelease(findings, server.name(), process.versions.node);
-  await checkOptions(findings, server);
-  const { signingChain, signingKey } = server.opts<{ signingChain?: string; signingKey?: string }>();
-  if (server.name() === "fog-report-server" && signingChain !== undefined && signingKey !== undefined) {
-    const { checkSigningFiles } = await import("./check-report.ts");
-    checkSigningFiles(findings, signingChain, signingKey);
-  }
-  if (server.name() !== "consensus-node") return;
-  const { checkNode } = await import("./check-node.ts");
-  await checkNode(findings, server.opts());
+  const { checkConfiguration } = await import("./check-configuration.ts");
+  await checkConfiguration(findings, {
+    name: server.name(),
+    options: listOptions(server),
+    values: server.opts(),
+  });
+}
+
+function listOptions(server: Command): ServerOption[] {
+  return server.options.map((option) => {
+    const variable = option.envVar === undefined ? "" : `, or set ${option.envVar}`;
+    return {
+      name: option.long ?? option.flags,
+      flags: option.flags,
+      value: server.getOptionValue(option.attributeName()),
+      adviceIfMissing: isRequired(server, option)
+        ? `add ${option.flags}${variable}: ${option.description}`
+        : undefined,
+    };
+  });
 }
 
 /** Returns the command that the arguments start with, such as `watcher serve`. */

@@ -1,14 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { type Advice, type AdviceCode, readAdvice } from "../../health/advice.ts";
-import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
-import { formatObservations, type Observations, type Verdict } from "./observations.ts";
-
-/**
- * The exit status if `doctor` or `fog status` finds problems. A dedicated status lets scripts distinguish this result from
- * a failure of the command itself.
- */
-export const PROBLEMS_FOUND = 3;
+import type { Observations, Verdict } from "./observations.ts";
 
 /** The value that `--json` prints. */
 interface Report extends Observations {
@@ -131,27 +124,6 @@ export class Findings {
       ...this.observed,
     };
   }
-
-  print(terminal: Terminal, asJson: boolean): void {
-    if (asJson) {
-      printJson(terminal, this.toReport());
-      return;
-    }
-    const print = (line: string) => printLine(terminal, line);
-    for (const finding of this.all) print(formatFinding(finding));
-    const count = (kind: Finding["kind"]) => this.all.filter((finding) => finding.kind === kind).length;
-    const describe = (kind: Finding["kind"]) => `${count(kind)} ${kind}${count(kind) === 1 ? "" : "s"}`;
-    const result = this.isHealthy ? "No problem found" : `${describe("problem")} found`;
-    const warnings = count("warning") === 0 ? "" : `, ${describe("warning")}`;
-    const summary = this.isInterrupted ? `Interrupted with ${describe("problem")} so far` : result;
-    print(`${summary}${warnings}. Checked: ${this.#checked.join("; ") || "nothing"}.`);
-    for (const item of this.skipped) print(`Not checked: ${item}.`);
-    for (const line of formatObservations(this.observed)) print(line);
-  }
-}
-
-export function formatFinding({ kind, about, what, advice }: Finding): string {
-  return `${kind}: ${about}: ${what}\n  ${advice}`;
 }
 
 function addDistinct<T>(list: T[], items: readonly T[]): void {

@@ -8,7 +8,8 @@ import { addJsonOption, addOverwriteOption, examples } from "../../options/share
 import { requireOutputCapacity } from "../../server/output-capacity.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
-import { programNamed, programOption } from "./programs.ts";
+import { programOption } from "./program-option.ts";
+import { programNamed } from "./programs.ts";
 import { addVerifyCommands } from "./verify-commands.ts";
 
 /** The help text that explains how to start a server once its manifest is generated. */

@@ -4,7 +4,8 @@ import { CliError } from "../../core/cli-error.ts";
 import { userPath } from "../../core/user-path.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
 import { type OutputCapacity, parseOutputCapacity } from "../../server/output-capacity.ts";
-import { countWorkers, programNamed, programOption } from "./programs.ts";
+import { programOption } from "./program-option.ts";
+import { countWorkers, programNamed } from "./programs.ts";
 
 const GIB = 2n ** 30n;
 

@@ -1,5 +1,4 @@
 import type { AnyCalls, EnclaveProgram } from "@mobilecoin-ts/enclave";
-import { Option } from "commander";
 
 /** The parts of an enclave program that are needed to measure it. */
 type MeasuredProgram = Omit<EnclaveProgram<AnyCalls>, "start">;
@@ -16,12 +15,6 @@ const PROGRAMS: Readonly<Record<string, () => Promise<MeasuredProgram>>> = {
 };
 
 export const PROGRAM_NAMES = Object.keys(PROGRAMS);
-
-export function programOption(): Option {
-  return new Option("--program <name>", "server that the enclave belongs to")
-    .choices(PROGRAM_NAMES)
-    .default("consensus");
-}
 
 export function programNamed(name: string): Promise<MeasuredProgram> {
   const load = PROGRAMS[name];

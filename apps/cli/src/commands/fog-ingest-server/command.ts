@@ -12,7 +12,8 @@ import {
   openBlockSource,
 } from "../../server/block-source-options.ts";
 import { addDatabaseOptions, type DatabaseOptions, openDatabase } from "../../server/database-options.ts";
-import { addEnclaveOptions, type EnclaveOptions, enclaveSite } from "../../server/enclave-options.ts";
+import { addEnclaveOptions } from "../../server/enclave-options.ts";
+import { type EnclaveOptions, enclaveSite } from "../../server/enclave-site.ts";
 import { ADMIN_TOKEN_HELP, adminOption, numberOptions, runServer } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 

@@ -1,12 +1,14 @@
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
 import { CliError } from "../../core/cli-error.ts";
+import { describeFailure } from "../../core/describe-failure.ts";
 import { logOption } from "../../options/environment.ts";
 import { examples, parseBlockIndex } from "../../options/shared-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 import { addBackupCommands } from "./backup/commands.ts";
-import { type DirectoryOptions, directoryOption } from "./directory-option.ts";
+import { directoryOption } from "./directory-option.ts";
 import { addInitCommand, addJoinCommand, addRenewCommand } from "./setup/commands.ts";
+import type { DirectoryOptions } from "./site/site-files.ts";
 import { addStatusCommand } from "./status/command.ts";
 
 interface RestoreOptions extends DirectoryOptions {
@@ -36,7 +38,7 @@ export function addFogCommands(program: Command, context: CommandContext): void 
     .addOption(logOption("warn"))
     .action(async ({ dir, log }: DirectoryOptions & { readonly log: string }) => {
       const { runSite } = await import("./run/run-site.ts");
-      await runSite(dir, log, terminal).catch(explain);
+      await runSite(dir, log, (line) => printLine(terminal, line)).catch(explain);
     });
   addStatusCommand(fog, context);
   addJoinCommand(fog, context);
@@ -76,9 +78,10 @@ export function addFogCommands(program: Command, context: CommandContext): void 
 
   // Only a child of `run` has a channel to its parent.
   if (process.send === undefined) return;
-  fog
-    .command("part <name> <log>", { hidden: true })
-    .action(async (name: string, log: string) => (await import("./run/parts.ts")).runPartProcess(name, log));
+  fog.command("part <name> <log>", { hidden: true }).action(async (name: string, log: string) => {
+    const { runPartProcess } = await import("./run/parts.ts");
+    await runPartProcess(name, log, (error) => describeFailure(error).replace(/^error: /, ""));
+  });
 }
 
 async function explain(error: unknown): Promise<never> {

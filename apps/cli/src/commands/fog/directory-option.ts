@@ -1,10 +1,6 @@
 import { Option } from "commander";
 import { userPath } from "../../core/user-path.ts";
 
-export interface DirectoryOptions {
-  readonly dir: string;
-}
-
 export function directoryOption(): Option {
   return new Option("--dir <folder>", "this host's directory")
     .env("MC_FOG_DIR")

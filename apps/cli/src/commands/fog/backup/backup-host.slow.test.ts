@@ -3,9 +3,8 @@ import { once } from "node:events";
 import { readFileSync, rmSync, statSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { prepareHost, write } from "../testing/backup-fixture.ts";
+import { backUpTestHost, prepareHost, write } from "../testing/backup-fixture.ts";
 import { readArchive } from "./archive.ts";
-import { backUpHost } from "./backup-host.ts";
 import { isExternal } from "./entry-paths.ts";
 
 const listNames = (backup: string) => [...readArchive(backup).entries.keys()];
@@ -16,7 +15,7 @@ test("a backup has every file that fog.toml names, and GNU tar can read it", asy
   write(join(files.directory, "blocks/0.pb"), "blocks");
   write(join(files.database, "unused"), "an earlier trial");
   write(join(parent, "etc/enclaves/unrelated"), "");
-  await backUpHost(backup, files.directory);
+  await backUpTestHost(backup, files.directory);
 
   expect(statSync(backup).mode & 0o777).toBe(0o600);
   for (const path of outside)
@@ -26,9 +25,9 @@ test("a backup has every file that fog.toml names, and GNU tar can read it", asy
 
   const before = readFileSync(backup);
   rmSync(join(parent, "etc/enclaves/lib/node"));
-  await expect(backUpHost(backup, files.directory)).rejects.toThrow("lib/node, which is missing");
+  await expect(backUpTestHost(backup, files.directory)).rejects.toThrow("lib/node, which is missing");
   write(files.config, `tls_key = "external/tls.key"\nnetwork = "testnet"\nurl = "fog://fog.example"`);
-  await expect(backUpHost(backup, files.directory)).rejects.toThrow("reserves the name external");
+  await expect(backUpTestHost(backup, files.directory)).rejects.toThrow("reserves the name external");
   expect(readFileSync(backup)).toEqual(before);
 });
 
@@ -49,7 +48,7 @@ test("a backup has only the listed files, and names the others", async () => {
   const sibling = join(parent, "etc/enclaves/fog-view.pem");
   write(sibling, "a signing key");
 
-  const output = await backUpHost(backup, files.directory);
+  const output = await backUpTestHost(backup, files.directory);
   const stored = [...readArchive(backup).entries].filter(([name, { bytes }]) => bytes && !isExternal(name));
   const certificates = [
     "root.pem",
@@ -76,27 +75,29 @@ test("a setting that names a directory does not add its files", async () => {
   const { files, backup, parent } = await prepareHost();
   rmSync(join(parent, "etc/tls.key"));
   write(join(parent, "etc/tls.key/unknown"), "");
-  await expect(backUpHost(backup, files.directory)).rejects.toThrow("is not a regular file");
+  await expect(backUpTestHost(backup, files.directory)).rejects.toThrow("is not a regular file");
 });
 
 test("a backup replaces only a backup of the same host", async () => {
   const { files, backup } = await prepareHost();
   const other = await prepareHost();
-  await backUpHost(backup, files.directory);
+  await backUpTestHost(backup, files.directory);
   write(join(files.keys, "server-1"), "a rotated key");
-  await backUpHost(backup, files.directory);
+  await backUpTestHost(backup, files.directory);
   expect(listNames(backup)).toContain("keys/server-1");
 
   const before = readFileSync(backup);
-  await expect(backUpHost(backup, other.files.directory)).rejects.toThrow("another Fog");
+  await expect(backUpTestHost(backup, other.files.directory)).rejects.toThrow("another Fog");
   const config = readFileSync(files.config, "utf8");
   write(files.config, config.replace("localhost:8443", "localhost:8444"));
-  await expect(backUpHost(backup, files.directory)).rejects.toThrow("another Fog");
+  await expect(backUpTestHost(backup, files.directory)).rejects.toThrow("another Fog");
   write(files.config, config.replace(":8090", ":8091"));
-  await expect(backUpHost(backup, files.directory)).rejects.toThrow("another host");
+  await expect(backUpTestHost(backup, files.directory)).rejects.toThrow("another host");
   expect(readFileSync(backup)).toEqual(before);
-  await expect(backUpHost(other.files.token, files.directory)).rejects.toThrow("so it is not replaced");
-  await expect(backUpHost(join(backup, "../missing/host.tar"), files.directory)).rejects.toThrow("not found");
+  await expect(backUpTestHost(other.files.token, files.directory)).rejects.toThrow("so it is not replaced");
+  await expect(backUpTestHost(join(backup, "../missing/host.tar"), files.directory)).rejects.toThrow(
+    "not found",
+  );
 });
 
 test("a file that is replaced during the backup is stored whole", async () => {
@@ -110,7 +111,7 @@ test("a file that is replaced during the backup is stored whole", async () => {
   const writer = spawn(process.execPath, ["-e", script], { cwd: files.keys });
   onTestFinished(async () => void (writer.kill() && (await once(writer, "exit"))));
   await once(writer.stdout, "data");
-  await backUpHost(backup, files.directory);
+  await backUpTestHost(backup, files.directory);
 
   const bytes = readArchive(backup).entries.get("keys/server-0")?.bytes;
   expect(bytes?.equals(Buffer.alloc(100_000, bytes[0]))).toBe(true);

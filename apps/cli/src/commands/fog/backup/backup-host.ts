@@ -8,7 +8,6 @@ import { basename, dirname, join, resolve } from "node:path";
 import { syncDirectory, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { CliError } from "../../../core/cli-error.ts";
 import { readRootCertificate } from "../../../files/fog-authority.ts";
-import { SOURCE_LOCK_FILE } from "../../enclave/lock-files.ts";
 import type { SiteConfig } from "../site/site-config.ts";
 import { listSiteFiles, type SiteFiles } from "../site/site-files.ts";
 import { type Entries, formatArchive, LOCK, parseArchive, readArchive, readConfig } from "./archive.ts";
@@ -22,9 +21,10 @@ const KEPT = ".kept-";
 /**
  * Backs up a host, and returns the text to print.
  *
+ * @param lockFile This release's enclave lock file, which the archive includes.
  * @throws CliError, also after a successful backup if the host has lost a key; DocumentError; the system's error
  */
-export async function backUpHost(path: string, directory: string): Promise<string> {
+export async function backUpHost(path: string, directory: string, lockFile: string): Promise<string> {
   const files = listSiteFiles(resolve(directory));
   if (!existsSync(files.config))
     throw new CliError(`${files.config} not found`, { advice: "pass a Fog host's directory with --dir" });
@@ -38,7 +38,7 @@ export async function backUpHost(path: string, directory: string): Promise<strin
   const { entries } = host;
   const root = readRootCertificate(files.rootCertificate);
   rejectOfflineKeys(entries, files, root);
-  entries.set(LOCK, { ...entries.get("fog.toml")!, bytes: readFileSync(SOURCE_LOCK_FILE) });
+  entries.set(LOCK, { ...entries.get("fog.toml")!, bytes: readFileSync(lockFile) });
   const archive = formatArchive(entries);
   // Do not store an archive that a restore would reject, such as one with an unsafe name.
   parseArchive(archive, path);

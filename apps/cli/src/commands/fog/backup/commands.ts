@@ -2,7 +2,8 @@ import type { Command } from "commander";
 import type { CommandContext } from "../../../context/command-context.ts";
 import { examples } from "../../../options/shared-options.ts";
 import { printLine } from "../../../terminal/terminal.ts";
-import { type DirectoryOptions, directoryOption } from "../directory-option.ts";
+import { directoryOption } from "../directory-option.ts";
+import type { DirectoryOptions } from "../site/site-files.ts";
 
 const BACKUP_HELP = `
 The tar archive has the host's own files and every file that fog.toml names, and the command lists what it leaves out.
@@ -23,7 +24,8 @@ export function addBackupCommands(fog: Command, { terminal }: CommandContext): v
     .addHelpText("after", examples("mobilecoin fog backup-host /mnt/fog-backup/first-host.tar"))
     .action(async (file: string, { dir }: DirectoryOptions) => {
       const { backUpHost } = await import("./backup-host.ts");
-      printLine(terminal, await backUpHost(file, dir));
+      const { SOURCE_LOCK_FILE } = await import("../../enclave/lock-files.ts");
+      printLine(terminal, await backUpHost(file, dir, SOURCE_LOCK_FILE));
     });
   fog
     .command("restore-host")
@@ -34,6 +36,7 @@ export function addBackupCommands(fog: Command, { terminal }: CommandContext): v
     .addHelpText("after", examples("mobilecoin fog restore-host /mnt/fog-backup/first-host.tar"))
     .action(async (file: string, { dir }: DirectoryOptions) => {
       const { restoreHost } = await import("./restore-host.ts");
-      printLine(terminal, await restoreHost(file, dir));
+      const { readSourceLock } = await import("../../enclave/lock-files.ts");
+      printLine(terminal, await restoreHost(file, dir, readSourceLock().bundles));
     });
 }

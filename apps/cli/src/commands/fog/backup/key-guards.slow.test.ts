@@ -3,9 +3,8 @@ import fs, { readdirSync, readFileSync, rmSync, statSync, symlinkSync } from "no
 import { syncBuiltinESMExports } from "node:module";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { prepareHost, write } from "../testing/backup-fixture.ts";
+import { backUpTestHost, prepareHost, write } from "../testing/backup-fixture.ts";
 import { readArchive } from "./archive.ts";
-import { backUpHost } from "./backup-host.ts";
 
 const listNames = (backup: string) => [...readArchive(backup).entries.keys()];
 
@@ -14,7 +13,7 @@ test("the root key in a listed file fails the backup", async () => {
   const listed = join(parent, "etc/client.key");
   rmSync(listed);
   symlinkSync(files.rootKey, listed);
-  await expect(backUpHost(backup, files.directory)).rejects.toThrow(`${listed} contains the root key`);
+  await expect(backUpTestHost(backup, files.directory)).rejects.toThrow(`${listed} contains the root key`);
   expect(readdirSync(dirname(backup))).toEqual([]);
 });
 
@@ -23,14 +22,16 @@ test("each earlier backup with a lost key is kept, and the command fails once", 
   const earlier: Buffer[] = [];
   for (const contents of ["a key", "another key"]) {
     write(join(files.keys, "server-1"), contents);
-    await backUpHost(backup, files.directory);
+    await backUpTestHost(backup, files.directory);
     earlier.push(readFileSync(backup));
     rmSync(join(files.keys, "server-1"));
-    await expect(backUpHost(backup, files.directory)).rejects.toThrow("earlier backup has: keys/server-1.");
+    await expect(backUpTestHost(backup, files.directory)).rejects.toThrow(
+      "earlier backup has: keys/server-1.",
+    );
     expect(listNames(backup)).not.toContain("keys/server-1");
   }
 
-  const output = await backUpHost(backup, files.directory);
+  const output = await backUpTestHost(backup, files.directory);
   const kept = output.match(/\S+(?= was kept)/g) ?? [];
   expect(kept.map((path) => readFileSync(path)).sort(Buffer.compare)).toEqual(earlier.sort(Buffer.compare));
   expect(kept.map((path) => statSync(path).mode & 0o777)).toEqual([0o600, 0o600]);
@@ -38,7 +39,7 @@ test("each earlier backup with a lost key is kept, and the command fails once", 
 
 test("a backup without a sealing key fails under any name, if simulated enclaves have sealed a key", async () => {
   const { files, backup } = await prepareHost();
-  const backUp = (name: string) => backUpHost(`${backup}.${name}`, files.directory);
+  const backUp = (name: string) => backUpTestHost(`${backup}.${name}`, files.directory);
   write(files.sealRoot, "");
   await expect(backUp("empty")).rejects.toThrow("cannot restore this host's ingress keys");
   rmSync(files.sealRoot);
@@ -54,18 +55,18 @@ test("a backup without a sealing key fails under any name, if simulated enclaves
 
 test("the earlier backup stays in place if it cannot be kept", async () => {
   const { files, backup } = await prepareHost();
-  await backUpHost(backup, files.directory);
+  await backUpTestHost(backup, files.directory);
   const before = readFileSync(backup);
   write(`${backup}.kept-${hash("sha256", before).slice(0, 16)}/obstacle`, "");
   rmSync(files.keys, { recursive: true });
-  await expect(backUpHost(backup, files.directory)).rejects.toThrow("rename");
+  await expect(backUpTestHost(backup, files.directory)).rejects.toThrow("rename");
   expect(readFileSync(backup)).toEqual(before);
   expect(readdirSync(dirname(backup))).toHaveLength(2);
 });
 
 test("the earlier backup stays in place if the storage returns other data", async () => {
   const { files, backup } = await prepareHost();
-  await backUpHost(backup, files.directory);
+  await backUpTestHost(backup, files.directory);
   const before = readFileSync(backup);
   write(join(files.keys, "server-1"), "a rotated key");
 
@@ -79,6 +80,6 @@ test("the earlier backup stays in place if the storage returns other data", asyn
     rename.mockRestore();
     syncBuiltinESMExports();
   });
-  await expect(backUpHost(backup, files.directory)).rejects.toThrow("did not return the data");
+  await expect(backUpTestHost(backup, files.directory)).rejects.toThrow("did not return the data");
   expect(readFileSync(backup)).toEqual(before);
 });

@@ -13,13 +13,10 @@ import { homedir } from "node:os";
 import { join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { initSite } from "../setup/init-site.ts";
 import { readSiteSettings } from "../site/read-settings.ts";
-import { prepareHost, write } from "../testing/backup-fixture.ts";
-import { prepareSite } from "../testing/site-fixture.ts";
+import { backUpTestHost, prepareHost, restoreTestHost, write } from "../testing/backup-fixture.ts";
+import { initTestSite, prepareSite } from "../testing/site-fixture.ts";
 import { type Entry, formatArchive, LOCK, readArchive } from "./archive.ts";
-import { backUpHost } from "./backup-host.ts";
-import { restoreHost } from "./restore-host.ts";
 
 const listTree = (directory: string) =>
   readdirSync(directory, { recursive: true, encoding: "utf8" })
@@ -37,7 +34,7 @@ async function prepareLoss() {
   rmSync(host.files.rootKey);
   const describeHost = () => [...listTree(host.files.directory), ...host.outside].map(describeFile);
   const before = describeHost();
-  await backUpHost(host.backup, host.files.directory);
+  await backUpTestHost(host.backup, host.files.directory);
   for (const name of ["fog", "etc", "certbot"]) rmSync(join(host.parent, name), { recursive: true });
   const { entries } = readArchive(host.backup);
   const rewrite = (name: string, fields: Partial<Entry>) =>
@@ -47,7 +44,7 @@ async function prepareLoss() {
     before,
     describeHost,
     rewrite,
-    restore: () => restoreHost(host.backup, host.files.directory),
+    restore: () => restoreTestHost(host.backup, host.files.directory),
   };
 }
 
@@ -115,9 +112,9 @@ test("a path in the home directory is backed up and restored", async () => {
     files.config,
     readFileSync(files.config, "utf8").replaceAll(`"${parent}/`, `"~/${relative(homedir(), parent)}/`),
   );
-  await backUpHost(backup, files.directory);
+  await backUpTestHost(backup, files.directory);
   for (const name of ["fog", "etc"]) rmSync(join(parent, name), { recursive: true });
-  expect(await restoreHost(backup, files.directory)).not.toContain("Warning");
+  expect(await restoreTestHost(backup, files.directory)).not.toContain("Warning");
   expect(readFileSync(join(parent, "etc/tls.key"), "utf8")).toBe("<tls.key>");
 });
 
@@ -151,20 +148,20 @@ test("an upgrade's manifests are restored with the measured files that they shar
   write(join(enclaves, "next/fog-view.sig"), "<signature>");
   const config = readFileSync(files.config, "utf8").replace(/^ *(ingest|ledger)_manifest.*/gm, "");
   write(files.config, config.replace("enclaves/fog-view", "enclaves/next/fog-view"));
-  await backUpHost(backup, files.directory);
+  await backUpTestHost(backup, files.directory);
   for (const path of [files.directory, enclaves]) rmSync(path, { recursive: true });
 
-  await restoreHost(backup, files.directory);
+  await restoreTestHost(backup, files.directory);
   expect(readFileSync(node, "utf8")).toBe("<node>");
 });
 
 test("a trial is restored with its embedded database", async () => {
   const { parent, options, files } = await prepareSite();
-  await initSite(options);
+  await initTestSite(options);
   write(join(files.database, "base/1"), "records");
   write(join(files.ledger, "data.mdb"), "blocks");
-  expect(await backUpHost(join(parent, "host.tar"), options.dir)).toContain("embedded database");
-  await restoreHost(join(parent, "host.tar"), join(parent, "new/fog"));
+  expect(await backUpTestHost(join(parent, "host.tar"), options.dir)).toContain("embedded database");
+  await restoreTestHost(join(parent, "host.tar"), join(parent, "new/fog"));
 
   const restored = (await readSiteSettings(join(parent, "new/fog"))).files;
   expect(readFileSync(join(restored.database, "base/1"), "utf8")).toBe("records");
@@ -190,7 +187,7 @@ test.for([
   for (const name of ["fog", "etc"]) rmSync(join(parent, name), { recursive: true });
   mkdirSync(files.directory);
 
-  const output = await restoreHost(backup, files.directory);
+  const output = await restoreTestHost(backup, files.directory);
   expect(listTree(files.directory).map(describeFile)).toEqual(before);
   expect(output).toContain("the archive contains the root key");
   expect(output).toContain(`did not restore ${files.directory}/outside, a link`);

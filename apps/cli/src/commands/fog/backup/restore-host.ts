@@ -18,7 +18,6 @@ import { basename, dirname, join, resolve } from "node:path";
 import { pathExists, syncDirectory, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { z } from "zod";
 import { CliError } from "../../../core/cli-error.ts";
-import { readSourceLock } from "../../enclave/lock-files.ts";
 import { listSiteFiles, type SiteFiles } from "../site/site-files.ts";
 import { Accounts } from "./accounts.ts";
 import { type Entry, LOCK, readArchive, readConfig } from "./archive.ts";
@@ -29,11 +28,22 @@ import { PARTIAL_FILE } from "./read-host.ts";
 const PROGRAMS = ["fog-ingest", "fog-view", "fog-ledger"];
 const lockSchema = z.object({ bundles: z.record(z.string(), z.object({ sha256: z.string() })) });
 
+type LockedBundles = z.infer<typeof lockSchema>["bundles"];
+
 /** Entries by the absolute paths to which they are restored. */
 type Plan = ReadonlyMap<string, Entry>;
 
-/** Restores a host, and returns the text to print. @throws CliError; DocumentError; the system's error */
-export async function restoreHost(file: string, directory: string): Promise<string> {
+/**
+ * Restores a host, and returns the text to print.
+ *
+ * @param installed This release's enclaves, which are compared with those in the archive.
+ * @throws CliError; DocumentError; the system's error
+ */
+export async function restoreHost(
+  file: string,
+  directory: string,
+  installed: LockedBundles,
+): Promise<string> {
   const files = listSiteFiles(resolve(directory));
   const { entries, links } = readArchive(file);
   const locate = (name: string) => locateEntry(files.directory, name);
@@ -84,7 +94,7 @@ export async function restoreHost(file: string, directory: string): Promise<stri
         (path) => `Warning: fog.toml names ${path}, which is missing. Install it before you start the host.`,
       ),
     ...describeUnknownOwners(plan, files, accounts),
-    ...compareEnclaves(entries.get(LOCK)?.bytes),
+    ...compareEnclaves(entries.get(LOCK)?.bytes, installed),
     ...(plan.has(files.rootKey)
       ? [
           `Warning: the archive contains the root key. Move ${files.rootKey} offline, and replace the archive with mobilecoin fog backup-host.`,
@@ -165,18 +175,17 @@ function describeUnknownOwners(plan: Plan, { directory }: SiteFiles, accounts: A
   });
 }
 
-function compareEnclaves(lock: Buffer | undefined): string[] {
+function compareEnclaves(lock: Buffer | undefined, installed: LockedBundles): string[] {
   if (lock === undefined) return [];
   const archived = parseBundles(lock);
-  const { bundles } = readSourceLock();
-  const different = PROGRAMS.filter((name) => archived[name]?.sha256 !== bundles[name]?.sha256);
+  const different = PROGRAMS.filter((name) => archived[name]?.sha256 !== installed[name]?.sha256);
   if (different.length === 0) return [];
   return [
     `Warning: the backup is from a release with different enclaves (${different.join(", ")}). Sealed keys and signed manifests work only with their own enclave, so install that release before you start the host.`,
   ];
 }
 
-function parseBundles(lock: Buffer): z.infer<typeof lockSchema>["bundles"] {
+function parseBundles(lock: Buffer): LockedBundles {
   try {
     return lockSchema.parse(JSON.parse(lock.toString())).bundles;
   } catch {

@@ -8,7 +8,7 @@ import {
   startReport,
   startView,
 } from "@mobilecoin-ts/fog-site/internal";
-import { enclaveSite } from "../../../server/enclave-options.ts";
+import { enclaveSite } from "../../../server/enclave-site.ts";
 import { describeLoading } from "./loading-progress.ts";
 import type { PartContext, StartedPart } from "./part-context.ts";
 

@@ -3,7 +3,7 @@ import { fetchOwnReport, HostRegistry, LedgerWritePacer } from "@mobilecoin-ts/f
 import { startIngestPart } from "@mobilecoin-ts/fog-site/internal/keys";
 import { readNetworkHeight } from "../../../network/network-height.ts";
 import { replaceWildcard } from "../../../network/wildcard-host.ts";
-import { enclaveSite } from "../../../server/enclave-options.ts";
+import { enclaveSite } from "../../../server/enclave-site.ts";
 import { exchangeFiles } from "../site/shared-files.ts";
 import { describeIngestEnclave } from "./enclave-upgrade.ts";
 import type { PartContext, StartedPart } from "./part-context.ts";

@@ -3,7 +3,6 @@ import type { PartName } from "@mobilecoin-ts/fog-site/internal/host";
 import type { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { createLogger, type Logger, MetricsRegistry } from "@mobilecoin-ts/service";
-import { describeFailure } from "../../../core/describe-failure.ts";
 import type { PartContext, PartSettings, StartedPart } from "./part-context.ts";
 
 /** Ingest has a connection for each of its heartbeat, its scan, its reports and its key records. */
@@ -82,13 +81,17 @@ export interface PartOrder {
 }
 
 /** Runs the part that the supervisor names, in a process that it has started. */
-export function runPartProcess(module: string, level: string): Promise<never> {
+export function runPartProcess(
+  module: string,
+  level: string,
+  describeFailure: (error: unknown) => string,
+): Promise<never> {
   const logger = createLogger({ name: "mc_fog", level }).child({ module });
   const prepare = async (order: unknown): Promise<StartPart> => {
     if (isOwnOrder(order)) return inThisProcess(order.name, order.settings, { logger, isOwnProcess: true });
     throw new Error("another release was installed while Fog was running; restart fog run");
   };
-  return servePart(prepare, logger, (error) => describeFailure(error).replace(/^error: /, ""));
+  return servePart(prepare, logger, describeFailure);
 }
 
 /** Only the parent process can write to the pipe, so a message from the same release has the expected type. */

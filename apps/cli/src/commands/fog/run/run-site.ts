@@ -16,7 +16,6 @@ import {
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { CliError } from "../../../core/cli-error.ts";
 import { ROOT_KEY_METRIC } from "../../../health/fog-parts.ts";
-import { printLine, type Terminal } from "../../../terminal/terminal.ts";
 import { countOutputs } from "../site/count-outputs.ts";
 import { measureMemory, readMapCosts } from "../site/map-costs.ts";
 import { readStartupSettings } from "../site/read-settings.ts";
@@ -34,7 +33,7 @@ const CONNECTION_SECONDS = 10;
 const SERVERS = ["ingest", "report", "view", "ledger"] as const;
 
 /** Runs a Fog host until Ctrl-C. @throws CliError; SiteError */
-export async function runSite(directory: string, level: string, terminal: Terminal): Promise<void> {
+export async function runSite(directory: string, level: string, print: Run["print"]): Promise<void> {
   const site = await readStartupSettings(directory);
   const logger = createLogger({ name: "mc_fog", level });
   const parts = new HostParts(logger);
@@ -55,7 +54,7 @@ export async function runSite(directory: string, level: string, terminal: Termin
         return resource;
       };
       try {
-        await startHost({ site, parts, keep, print: (line) => printLine(terminal, line), logger, signal });
+        await startHost({ site, parts, keep, print, logger, signal });
       } catch (error) {
         // Ctrl-C also ends the start.
         if (!signal.aborted) throw error;

@@ -3,6 +3,7 @@ import type { CommandContext } from "../../../context/command-context.ts";
 import { examples } from "../../../options/shared-options.ts";
 import { printLine } from "../../../terminal/terminal.ts";
 import { directoryOption } from "../directory-option.ts";
+import type { NetworkOptions } from "./find-network.ts";
 import type { InitOptions } from "./init-site.ts";
 import type { JoinOptions } from "./join-site.ts";
 import type { RenewOptions } from "./renew-certificate.ts";
@@ -71,10 +72,15 @@ export function addInitCommand(fog: Command, { terminal }: CommandContext): void
         "mobilecoin fog init --network local --url fog://fog.example.com --database-file database.url",
       ),
     )
-    .action(async (options: InitOptions) => {
+    .action(async (options: InitOptions & NetworkOptions) => {
+      const { findAuthorityDirectory, findNetwork } = await import("./find-network.ts");
       const { initSite } = await import("./init-site.ts");
       const { describeSetup } = await import("./next-steps.ts");
-      printLine(terminal, await describeSetup(await initSite(options)));
+      const result = await initSite(options, {
+        findNetwork: () => findNetwork(options),
+        findAuthorityDirectory: () => findAuthorityDirectory(options),
+      });
+      printLine(terminal, await describeSetup(result));
     });
 }
 

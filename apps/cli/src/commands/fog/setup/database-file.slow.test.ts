@@ -2,9 +2,8 @@ import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { expect, test } from "vitest";
-import { prepareSite } from "../testing/site-fixture.ts";
+import { initTestSite, prepareSite } from "../testing/site-fixture.ts";
 import { readDatabaseOption } from "./database-file.ts";
-import { initSite } from "./init-site.ts";
 import { joinSite } from "./join-site.ts";
 
 const URL = "postgres://fog:the-password@127.0.0.1:1/fog";
@@ -31,7 +30,7 @@ test("init and join name the flag of an invalid file, and never quote the passwo
     [file, URL.replace("password", "password@"), "percent-encode"],
   ] as const) {
     writeFileSync(file, contents);
-    for (const run of [initSite, joinSite]) {
+    for (const run of [initTestSite, joinSite]) {
       const error = inspect(
         await run({ ...options, tokenFile, databaseFile }).catch((error: unknown) => error),
       );

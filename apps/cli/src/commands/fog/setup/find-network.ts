@@ -1,21 +1,12 @@
-import { existsSync } from "node:fs";
 import { join } from "node:path";
-import {
-  DEVELOPMENT_CERTIFICATE_FILE,
-  DEVELOPMENT_KEY_FILE,
-  readDevelopmentAuthority,
-} from "@mobilecoin-ts/attestation/files";
-import { encodePem, equalBytes } from "@mobilecoin-ts/crypto";
+import { DEVELOPMENT_CERTIFICATE_FILE } from "@mobilecoin-ts/attestation/files";
 import { hasNetworkPlan, readNetworkPlan } from "@mobilecoin-ts/devnet/access";
 import { authorityFolder, describeNodes, nodeArchiveFolder } from "@mobilecoin-ts/devnet/internal";
-import { readTextFile } from "@mobilecoin-ts/documents/files";
-import type { Network } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../../core/cli-error.ts";
 import { dataDirOf } from "../../../core/data-dir.ts";
 import { readRoot } from "../../../files/trust-files.ts";
 import { networkNamed } from "../../../network/named-network.ts";
-import type { SiteFiles } from "../site/site-files.ts";
-import type { NewFile } from "./new-files.ts";
+import type { NetworkLookup } from "./init-site.ts";
 
 export interface NetworkOptions {
   readonly network: string;
@@ -24,9 +15,7 @@ export interface NetworkOptions {
 }
 
 /** Returns the network that `--network` names. A devnet is read from its directory, with its archives. @throws CliError */
-export async function findNetwork(
-  options: NetworkOptions,
-): Promise<{ network: Network; archives?: string[] }> {
+export async function findNetwork(options: NetworkOptions): ReturnType<NetworkLookup["findNetwork"]> {
   if (options.network !== "local") return { network: await networkNamed(options.network) };
   const dataDir = dataDirOf(options.dataDir);
   if (!hasNetworkPlan(dataDir)) {
@@ -40,27 +29,7 @@ export async function findNetwork(
   return { network: describeNodes(plan, root.der), archives: plan.nodes.map(nodeArchiveFolder) };
 }
 
-/** Returns a copy of the authority that signs a simulated network's evidence. @throws CliError if it is not found */
-export function planAttestation(
-  { developmentRoot }: Network,
-  options: NetworkOptions,
-  files: SiteFiles,
-): NewFile[] {
-  if (developmentRoot === undefined) return [];
-  const copy = join(files.attestation, DEVELOPMENT_KEY_FILE);
-  const source = existsSync(copy)
-    ? copy
-    : join(options.developmentRoot ?? authorityFolder(dataDirOf(options.dataDir)), DEVELOPMENT_KEY_FILE);
-  if (!existsSync(source) || !equalBytes(readDevelopmentAuthority(source).root.der, developmentRoot)) {
-    throw new CliError(
-      `this network uses simulated enclaves, but its development authority is not in ${source}`,
-      {
-        advice: "pass --development-root with the directory that the network's nodes use",
-      },
-    );
-  }
-  return [
-    [copy, readTextFile(source)],
-    [join(files.attestation, DEVELOPMENT_CERTIFICATE_FILE), encodePem("CERTIFICATE", developmentRoot)],
-  ];
+/** Returns the directory of the development authority, which defaults to the devnet's. */
+export function findAuthorityDirectory({ developmentRoot, dataDir }: NetworkOptions): string {
+  return developmentRoot ?? authorityFolder(dataDirOf(dataDir));
 }

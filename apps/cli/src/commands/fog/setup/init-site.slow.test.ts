@@ -2,9 +2,10 @@ import { generateKeyPairSync } from "node:crypto";
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { join, relative } from "node:path";
+import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { formatNetwork, mainnet, testnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
-import { readSourceLock } from "../../enclave/lock-files.ts";
+import { programNamed } from "../../enclave/programs.ts";
 import { readSiteSettings, readStartupSettings } from "../site/read-settings.ts";
 import { exchangeFiles } from "../site/shared-files.ts";
 import { formatConfig, parseConfig } from "../site/site-config.ts";
@@ -12,10 +13,9 @@ import { identifyEnclave } from "../site/site-enclaves.ts";
 import { listSiteFiles } from "../site/site-files.ts";
 import { loadNetwork } from "../site/site-network.ts";
 import { updateWalletDescription } from "../site/wallet-description.ts";
-import { prepareSite } from "../testing/site-fixture.ts";
+import { initTestSite, prepareSite } from "../testing/site-fixture.ts";
 import { planAuthority } from "./authority.ts";
 import { createKey, formatKey, issueRoot } from "./certificates.ts";
-import { initSite } from "./init-site.ts";
 import { createFiles } from "./new-files.ts";
 import { renewCertificate } from "./renew-certificate.ts";
 
@@ -23,25 +23,25 @@ const read = (file: string) => readFileSync(file, "utf8");
 
 test("a repeated init creates no authority and permits no key, even without fog.toml", async () => {
   const { options, files } = await prepareSite();
-  await initSite(options);
+  await initTestSite(options);
   const before = exchangeFiles(files, []);
   rmSync(files.firstStart);
   rmSync(files.rootKey);
-  await initSite(options);
-  await expect(initSite({ ...options, url: "fog://other.example" })).rejects.toThrow("--url differs");
-  await expect(initSite({ ...options, network: "mainnet" })).rejects.toThrow("--network differs");
+  await initTestSite(options);
+  await expect(initTestSite({ ...options, url: "fog://other.example" })).rejects.toThrow("--url differs");
+  await expect(initTestSite({ ...options, network: "mainnet" })).rejects.toThrow("--network differs");
   rmSync(files.config);
-  await initSite(options);
+  await initTestSite(options);
   expect(exchangeFiles(files, [])).toEqual(before);
   expect([files.firstStart, files.rootKey].filter(existsSync)).toEqual([]);
 
   rmSync(join(options.dir, "certificates"), { recursive: true });
-  await expect(initSite(options)).rejects.toThrow("a new authority would invalidate");
+  await expect(initTestSite(options)).rejects.toThrow("a new authority would invalidate");
 });
 
 test("a repeated init refreshes the network's nodes and enclaves, and nothing else", async () => {
   const { parent, options, files } = await prepareSite();
-  await initSite(options);
+  await initTestSite(options);
   rmSync(files.firstStart);
   const config = read(files.config);
   const { trust, asOf } = loadNetwork(files.wallets, parent);
@@ -56,10 +56,10 @@ test("a repeated init refreshes the network's nodes and enclaves, and nothing el
 
   writeFileSync(join(options.dir, "own.json"), read(files.network));
   writeFileSync(files.config, config.replace('"network.json"', '"own.json"'));
-  await expect(initSite(options)).rejects.toThrow("init cannot replace");
+  await expect(initTestSite(options)).rejects.toThrow("init cannot replace");
   writeFileSync(files.config, config);
 
-  expect((await initSite(options)).outcome).toContain("Updated");
+  expect((await initTestSite(options)).outcome).toContain("Updated");
   // An app ignores a signed update that has the same date as its description.
   expect(Date.parse(loadNetwork(files.wallets, parent).asOf) - Date.parse(asOf)).toBe(86_400_000);
   expect(loadNetwork(files.wallets, parent)).toMatchObject({
@@ -67,13 +67,13 @@ test("a repeated init refreshes the network's nodes and enclaves, and nothing el
     trust: { ...trust, consensus: mainnet.trust.consensus },
   });
   expect(read(files.config)).toBe(config);
-  expect((await initSite(options)).outcome).not.toContain("Updated");
+  expect((await initTestSite(options)).outcome).not.toContain("Updated");
 });
 
 test("the permanent settings can change until Fog has a key, and an older directory adopts its own", async () => {
   const { parent, options, files } = await prepareSite();
   const other = await prepareSite();
-  await Promise.all([initSite(options), initSite(other.options)]);
+  await Promise.all([initTestSite(options), initTestSite(other.options)]);
   const start = async () => updateWalletDescription(await readSiteSettings(options.dir));
   const withPort = (port: number) => read(files.config).replace(/localhost:\d+/g, `localhost:${port}`);
   writeFileSync(files.config, withPort(1));
@@ -101,7 +101,7 @@ test("the permanent settings can change until Fog has a key, and an older direct
   }
   expect(await start()).toBe(false);
   rmSync(files.config);
-  await expect(initSite(options)).rejects.toThrow("--url differs");
+  await expect(initTestSite(options)).rejects.toThrow("--url differs");
   expect(existsSync(files.config)).toBe(false);
 });
 
@@ -109,7 +109,7 @@ test.for([1, 2, 3, 4])("init continues after an interruption at file %i", async 
   const { options, files } = await prepareSite();
   const written = planAuthority(files, {}, true).slice(0, count);
   createFiles([[files.unfinishedInit, ""], ...written]);
-  await initSite(options);
+  await initTestSite(options);
   expect(written.map(([path]) => [path, read(path)])).toEqual(written);
   expect(read(files.reportChain)).toContain(read(files.rootCertificate));
   expect([files.firstStart, files.unfinishedInit].filter(existsSync)).toEqual([files.firstStart]);
@@ -122,7 +122,7 @@ test("an offline RSA authority issues and renews the report certificate", async 
   const rootCertificate = join(parent, "root.pem");
   writeFileSync(rootKey, formatKey(privateKey));
   writeFileSync(rootCertificate, `${issueRoot(privateKey)}`);
-  await initSite({ ...options, rootKey, rootCertificate });
+  await initTestSite({ ...options, rootKey, rootCertificate });
   const chain = read(files.reportChain);
 
   expect(() => renewCertificate(options)).toThrow("needs the root key");
@@ -134,7 +134,7 @@ test("an offline RSA authority issues and renews the report certificate", async 
 
 test("a moved directory's description keeps earlier enclaves and other Fogs", async () => {
   const { parent, options } = await prepareSite();
-  await initSite(options);
+  await initTestSite(options);
   renameSync(options.dir, join(parent, "moved"));
   const site = await readSiteSettings(join(parent, "moved"));
   const { wallets } = site.files;
@@ -162,10 +162,15 @@ test("init rejects the settings that run rejects, before it writes a file", asyn
     tlsCertificate: save("chain.pem", `${issueRoot(createKey("root"))}`),
     tlsKey: save("other.key", formatKey(createKey("root"))),
   };
+  const hashes = new Map<string, string>();
+  for (const name of ["fog-ingest", "fog-view", "fog-ledger"]) {
+    const program = await programNamed(name);
+    hashes.set(name, bytesToHex((await program.bundle()).sha256));
+  }
   const saveManifest = (program: string, size = "64G") =>
     save(
       `${program}-${size}.manifest`,
-      `sgx = { enclave_size = "${size}", max_threads = 64, trusted_files = [{ sha256 = "${readSourceLock().bundles[program]?.sha256}" }] }`,
+      `sgx = { enclave_size = "${size}", max_threads = 64, trusted_files = [{ sha256 = "${hashes.get(program)}" }] }`,
     );
   const gramine = {
     enclaveMode: "gramine-direct",
@@ -173,8 +178,8 @@ test("init rejects the settings that run rejects, before it writes a file", asyn
     viewManifest: saveManifest("fog-view"),
     ledgerManifest: saveManifest("fog-ledger"),
   };
-  await initSite({ ...options, ...gramine, dir: join(parent, "gramine") });
-  await initSite({ ...options, dir: join(parent, "edited") });
+  await initTestSite({ ...options, ...gramine, dir: join(parent, "gramine") });
+  await initTestSite({ ...options, dir: join(parent, "edited") });
   const edited = listSiteFiles(join(parent, "edited"));
   const valid = parseConfig(read(edited.config), "fog.toml");
 
@@ -190,23 +195,23 @@ test("init rejects the settings that run rejects, before it writes a file", asyn
     [{ ...gramine, viewManifest: gramine.ledgerManifest }, "--view-manifest"],
     [{ ...gramine, ledgerManifest: saveManifest("fog-ledger", "1M") }, "--ledger-manifest"],
   ] as const) {
-    await expect(initSite({ ...options, ...settings })).rejects.toThrow(flag);
+    await expect(initTestSite({ ...options, ...settings })).rejects.toThrow(flag);
     expect(existsSync(files.directory)).toBe(false);
     writeFileSync(edited.config, formatConfig({ ...valid, ...settings }));
     await expect(readStartupSettings(edited.directory)).rejects.toThrow(/fog\.toml.*line \d+/);
-    await expect(initSite({ ...options, ...settings, dir: edited.directory })).rejects.toThrow(
+    await expect(initTestSite({ ...options, ...settings, dir: edited.directory })).rejects.toThrow(
       /fog\.toml.*line \d+/,
     );
   }
   const repeated = save("repeated.json", formatNetwork({ ...network, consensus }));
-  await expect(initSite({ ...options, network: repeated })).rejects.toThrow(/once|twice|same/);
+  await expect(initTestSite({ ...options, network: repeated })).rejects.toThrow(/once|twice|same/);
   expect(existsSync(files.directory)).toBe(false);
 
-  await initSite(options);
-  await expect(initSite({ ...options, network: repeated })).rejects.toThrow("--network is not usable");
+  await initTestSite(options);
+  await expect(initTestSite({ ...options, network: repeated })).rejects.toThrow("--network is not usable");
   writeFileSync(files.network, read(repeated));
   await expect(readStartupSettings(files.directory)).rejects.toThrow("is not usable");
-  await initSite(options);
+  await initTestSite(options);
   await readStartupSettings(files.directory);
 });
 
@@ -224,7 +229,7 @@ test.for(["~/", "file://", "../"] as const)(
     };
     writeFileSync(flags.tlsCertificate, `${issueRoot(key)}`);
     writeFileSync(flags.tlsKey, formatKey(key));
-    const { listen, chain } = (await initSite(flags)).site;
+    const { listen, chain } = (await initTestSite(flags)).site;
 
     const locations = {
       "~/": `~/${relative(homedir(), parent)}`,
@@ -233,6 +238,6 @@ test.for(["~/", "file://", "../"] as const)(
     };
     const toml = read(files.config).replace('"network.json"', `"${options.network}"`);
     writeFileSync(files.config, toml.replaceAll(parent, locations[start]));
-    expect((await initSite(flags)).site).toMatchObject({ listen, chain });
+    expect((await initTestSite(flags)).site).toMatchObject({ listen, chain });
   },
 );

@@ -13,7 +13,6 @@ import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { formatNetwork, type Network } from "@mobilecoin-ts/sdk";
 import { CliError } from "../../../core/cli-error.ts";
-import type { DirectoryOptions } from "../directory-option.ts";
 import { checkStartup } from "../site/check-startup.ts";
 import { formatClientSecrets, readClientSecrets, requireSameSecrets } from "../site/client-secrets.ts";
 import { readSiteSettings, readToken, rejectInConfig } from "../site/read-settings.ts";
@@ -21,6 +20,7 @@ import { resolveConfig } from "../site/resolve-config.ts";
 import { resolvePath } from "../site/setting-paths.ts";
 import { exchangeFiles, nameFile } from "../site/shared-files.ts";
 import { formatConfig, parseConfig, SettingError, type SiteConfig } from "../site/site-config.ts";
+import type { DirectoryOptions } from "../site/site-files.ts";
 import { listSiteFiles, type SiteFiles } from "../site/site-files.ts";
 import { checkIdentity } from "../site/site-identity.ts";
 import { loadNetwork, PRESETS } from "../site/site-network.ts";
@@ -29,23 +29,30 @@ import { type AuthorityOptions, planAuthority } from "./authority.ts";
 import { chooseAddresses } from "./choose-addresses.ts";
 import { rejectFlag, requireSameSettings, shortenPaths } from "./config-flags.ts";
 import { type DatabaseOptions, readDatabaseOption } from "./database-file.ts";
-import { findNetwork, type NetworkOptions, planAttestation } from "./find-network.ts";
 import { createFiles, type NewFile } from "./new-files.ts";
 import type { SetupResult } from "./next-steps.ts";
+import { planAttestation } from "./plan-attestation.ts";
 
 export type InitOptions = SiteConfig &
   DirectoryOptions &
   DatabaseOptions &
-  AuthorityOptions &
-  NetworkOptions & { readonly new?: boolean };
+  AuthorityOptions & { readonly new?: boolean };
+
+/** The caller resolves `--network`, because the name may refer to a devnet, which belongs to a later layer. */
+export interface NetworkLookup {
+  /** Returns the network, and the archives that replace those in its description. */
+  findNetwork(): Promise<{ readonly network: Network; readonly archives?: readonly string[] }>;
+  /** Returns the directory of the authority that signs a simulated network's evidence. */
+  findAuthorityDirectory(): string;
+}
 
 const JOIN_ADVICE = "add this host to that Fog with mobilecoin fog join";
 
 /** Creates a Fog's first host, and returns its settings. @throws CliError; RecoveryError */
-export async function initSite(flags: InitOptions): Promise<SetupResult> {
+export async function initSite(flags: InitOptions, lookup: NetworkLookup): Promise<SetupResult> {
   const options = { ...flags, database: readDatabaseOption(flags) };
   const files = listSiteFiles(options.dir);
-  const outcome = await (pathExists(files.config) ? checkSite : createSite)(options, files).catch(
+  const outcome = await (pathExists(files.config) ? checkSite : createSite)(options, files, lookup).catch(
     (error: unknown) => rejectFlag(error, options),
   );
   rmSync(files.unfinishedInit, { force: true });
@@ -54,9 +61,9 @@ export async function initSite(flags: InitOptions): Promise<SetupResult> {
   return { outcome, site };
 }
 
-async function checkSite(options: InitOptions, files: SiteFiles): Promise<string> {
+async function checkSite(options: InitOptions, files: SiteFiles, lookup: NetworkLookup): Promise<string> {
   const site = await readSiteSettings(files.directory);
-  const { network } = await findNetwork(options);
+  const { network } = await lookup.findNetwork();
   checkIdentity(files, options.url, network);
   const { network: _, clientSecretFile, ...flags } = options;
   requireSameSettings(flags, site);
@@ -68,7 +75,10 @@ async function checkSite(options: InitOptions, files: SiteFiles): Promise<string
     if (error instanceof SettingError && error.setting === "network") throw error;
     rejectInConfig(error, files);
   });
-  createFiles([...planAuthority(files, options, false), ...planAttestation(network, options, files)]);
+  createFiles([
+    ...planAuthority(files, options, false),
+    ...planAttestation(network, lookup.findAuthorityDirectory(), files),
+  ]);
 
   const outcome = `${files.directory} is already set up. Its keys and configuration are unchanged.`;
   if (!isChanged) return outcome;
@@ -76,8 +86,8 @@ async function checkSite(options: InitOptions, files: SiteFiles): Promise<string
   return `${outcome}\nUpdated its network description. Repeat this command on each other host, restart one host at a time, and publish ${files.wallets}.`;
 }
 
-async function createSite(options: InitOptions, files: SiteFiles): Promise<string> {
-  const { network, archives } = await findNetwork(options);
+async function createSite(options: InitOptions, files: SiteFiles, lookup: NetworkLookup): Promise<string> {
+  const { network, archives } = await lookup.findNetwork();
   checkIdentity(files, options.url, network);
   const isChanged =
     pathExists(files.network) && compareNetwork(network, nameFile(files, files.network), files);
@@ -94,7 +104,7 @@ async function createSite(options: InitOptions, files: SiteFiles): Promise<strin
   const isNew = isNewDirectory(files);
   const planned: NewFile[] = [
     ...planAuthority(files, options, isNew),
-    ...planAttestation(network, options, files),
+    ...planAttestation(network, lookup.findAuthorityDirectory(), files),
     [files.token, `${randomBytes(32).toString("hex")}\n`],
   ];
   if (isNew) planned.unshift([files.unfinishedInit, ""]);

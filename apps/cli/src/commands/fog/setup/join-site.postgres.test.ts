@@ -8,8 +8,7 @@ import { expect, test } from "vitest";
 import { readSiteSettings, readToken } from "../site/read-settings.ts";
 import { exchangeFiles } from "../site/shared-files.ts";
 import { listSiteFiles } from "../site/site-files.ts";
-import { prepareSite } from "../testing/site-fixture.ts";
-import { initSite } from "./init-site.ts";
+import { initTestSite, prepareSite } from "../testing/site-fixture.ts";
 import { joinSite } from "./join-site.ts";
 import { removeHost } from "./remove-host.ts";
 
@@ -27,7 +26,7 @@ test("hosts join with their own ports, and only the first may create a key", asy
   const { parent, options, files } = await prepareSite();
   const databaseFile = join(parent, "database.url");
   writeFileSync(databaseFile, `${database}\n`);
-  await initSite({ ...options, databaseFile });
+  await initTestSite({ ...options, databaseFile });
 
   const addHost = async (directory: string, flags = {}) => {
     const dir = join(parent, directory);
@@ -64,19 +63,19 @@ test("hosts join with their own ports, and only the first may create a key", asy
   const authority = { reportChain: files.reportChain, reportKey: files.reportKey };
   for (const isNew of [false, true]) {
     const dir = join(parent, `authority-${isNew}`);
-    await initSite({ ...options, ...authority, database, dir, new: isNew });
+    await initTestSite({ ...options, ...authority, database, dir, new: isNew });
     expect(existsSync(listSiteFiles(dir).firstStart)).toBe(isNew);
   }
   await sql.query("UPDATE fog_hosts SET seen_at = now() + interval '1 hour'");
 
   await recovery.newIngressKey(new Uint8Array(32), 1n);
   const other = { ...options, database, dir: join(parent, "d") };
-  await expect(initSite(other)).rejects.toThrow("another Fog host is running");
+  await expect(initTestSite(other)).rejects.toThrow("another Fog host is running");
   await sql.query("DELETE FROM fog_hosts");
-  await expect(initSite(other)).rejects.toThrow("already belongs to a Fog");
+  await expect(initTestSite(other)).rejects.toThrow("already belongs to a Fog");
   expect(existsSync(other.dir)).toBe(false);
-  await initSite({ ...other, reportChain: files.reportChain, reportKey: files.reportKey });
-  await initSite({ ...options, database });
+  await initTestSite({ ...other, reportChain: files.reportChain, reportKey: files.reportKey });
+  await initTestSite({ ...options, database });
   expect(existsSync(listSiteFiles(other.dir).firstStart)).toBe(false);
   expect(await recovery.hosts.read()).toEqual([]);
 });

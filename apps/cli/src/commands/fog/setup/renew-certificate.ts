@@ -2,7 +2,7 @@ import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/file
 import { findExpiry } from "@mobilecoin-ts/service";
 import { CliError } from "../../../core/cli-error.ts";
 import { readRootCertificate } from "../../../files/fog-authority.ts";
-import type { DirectoryOptions } from "../directory-option.ts";
+import type { DirectoryOptions } from "../site/site-files.ts";
 import { listSiteFiles } from "../site/site-files.ts";
 import { readRootKey } from "./authority.ts";
 import { createKey, formatKey, issueReportChain, readKey } from "./certificates.ts";

@@ -10,7 +10,7 @@ import { readTlsFiles } from "@mobilecoin-ts/service/internal";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { CliError } from "../../../core/cli-error.ts";
 import { openBlockSources } from "../../../network/block-sources.ts";
-import { findManifest } from "../../../server/enclave-options.ts";
+import { findManifest } from "../../../server/enclave-site.ts";
 import { programNamed } from "../../enclave/programs.ts";
 import { type Setting, SettingError } from "./site-config.ts";
 import { identifyEnclave } from "./site-enclaves.ts";

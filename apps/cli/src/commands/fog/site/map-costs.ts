@@ -6,7 +6,7 @@ import {
   type MapCosts,
   measureHostMemory,
 } from "@mobilecoin-ts/fog-site/internal/planning";
-import { type EnclaveOptions, findManifest } from "../../../server/enclave-options.ts";
+import { type EnclaveOptions, findManifest } from "../../../server/enclave-site.ts";
 import type { SiteSettings } from "./site-settings.ts";
 
 /** Returns the costs of a host's enclaves. @throws CliError; EnclaveError if a manifest is unreadable */

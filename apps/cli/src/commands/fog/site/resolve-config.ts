@@ -5,7 +5,7 @@ import type { Network } from "@mobilecoin-ts/sdk";
 import { type CorsPolicy, ServiceError } from "@mobilecoin-ts/service";
 import { normalizeOrigin } from "@mobilecoin-ts/service/http";
 import { parseConnectionString } from "@mobilecoin-ts/service/internal";
-import type { EnclaveOptions } from "../../../server/enclave-options.ts";
+import type { EnclaveOptions } from "../../../server/enclave-site.ts";
 import { formatAddress, isWildcard, parsePublicUrl, readAddresses } from "./addresses.ts";
 import { resolveLocation, resolvePath } from "./setting-paths.ts";
 import { type Setting, SettingError, type SiteConfig } from "./site-config.ts";

@@ -35,3 +35,8 @@ export function listSiteFiles(directory: string) {
 }
 
 export type SiteFiles = ReturnType<typeof listSiteFiles>;
+
+/** The option that selects a host's directory. */
+export interface DirectoryOptions {
+  readonly dir: string;
+}

@@ -1,7 +1,7 @@
 import type { ClientSecrets } from "@mobilecoin-ts/fog-site/internal";
 import type { FogProgram } from "@mobilecoin-ts/fog-site/internal/planning";
 import type { CorsPolicy, TlsFiles } from "@mobilecoin-ts/service";
-import type { EnclaveOptions } from "../../../server/enclave-options.ts";
+import type { EnclaveOptions } from "../../../server/enclave-site.ts";
 import type { SiteFiles } from "./site-files.ts";
 
 export interface Address {

@@ -3,8 +3,9 @@ import type { CommandContext } from "../../../context/command-context.ts";
 import { INTERRUPTED } from "../../../core/interruptible.ts";
 import { addJsonOption } from "../../../options/shared-options.ts";
 import { getRawStream } from "../../../terminal/escape-controls.ts";
-import { PROBLEMS_FOUND } from "../../doctor/findings.ts";
-import { type DirectoryOptions, directoryOption } from "../directory-option.ts";
+import { PROBLEMS_FOUND } from "../../doctor/format-finding.ts";
+import { directoryOption } from "../directory-option.ts";
+import type { DirectoryOptions } from "../site/site-files.ts";
 
 const EXIT_GRACE_MS = 500;
 

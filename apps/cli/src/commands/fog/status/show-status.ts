@@ -1,50 +1,62 @@
-import { hexToBytes } from "@mobilecoin-ts/crypto";
-import type { Network } from "@mobilecoin-ts/sdk";
-import { authToken } from "@mobilecoin-ts/wire";
 import { interruptible } from "../../../core/interruptible.ts";
 import { readNetworkFile } from "../../../files/network-files.ts";
-import { printJson, printLine, type Terminal } from "../../../terminal/terminal.ts";
-import { Secrets } from "../../doctor/secrets.ts";
-import { DEFAULT_TIMEOUT_SECONDS } from "../../doctor/server-check.ts";
+import { printJson, printLine, type Terminal, tableLines } from "../../../terminal/terminal.ts";
+import { formatFinding } from "../../doctor/format-finding.ts";
 import { readSiteSettings } from "../site/read-settings.ts";
-import type { SiteSettings } from "../site/site-settings.ts";
-import { checkSite } from "./check-site.ts";
-import { formatStatus } from "./site-status.ts";
-
-const USERNAME = "fog-status";
+import { queryStatus } from "./query-status.ts";
+import type { Answer, SiteStatus } from "./site-status.ts";
 
 /** Prints the status of a directory's Fog, and returns whether it has no problems. @throws CliError */
 export async function showStatus(directory: string, terminal: Terminal, asJson: boolean): Promise<boolean> {
   const site = await readSiteSettings(directory);
   return interruptible("repeat the command to see the status", async (signal) => {
-    const check = (secret: string | undefined) =>
-      checkSite(site, {
-        network: readWalletNetwork(site, secret),
-        chainId: site.chain.id,
-        timeoutMs: DEFAULT_TIMEOUT_SECONDS * 1000,
-        secrets: new Secrets(),
-        steps: { finished: 0, running: new Set() },
-        signal,
-      });
-    const [secret, otherSecret] = site.clientSecrets ?? [];
-    let { status, isTokenRejected } = await check(secret);
-    // While a secret is being replaced, the public URL can lead to a host that has only one of the two.
-    if (otherSecret !== undefined && (isTokenRejected || status.sync.ok === false)) {
-      const retry = await check(otherSecret);
-      if (!retry.isTokenRejected) status = retry.status;
-    }
-    signal.throwIfAborted();
+    const { network } = readNetworkFile(site.files.wallets);
+    const status = await queryStatus(site, network, signal);
     if (asJson) printJson(terminal, status);
     else for (const line of formatStatus(status)) printLine(terminal, line);
     return status.ok;
   });
 }
 
-/** Returns the network as wallets know it, with a client token if this Fog requires one. */
-function readWalletNetwork({ files }: SiteSettings, clientSecret: string | undefined): Network {
-  const { network } = readNetworkFile(files.wallets);
-  if (clientSecret === undefined) return network;
-  const token = authToken(hexToBytes(clientSecret), USERNAME, BigInt(Math.floor(Date.now() / 1000)));
-  const addLogin = (uri: string) => Object.assign(new URL(uri), { username: USERNAME, password: token }).href;
-  return { ...network, fogView: network.fogView.map(addLogin), fogLedger: network.fogLedger.map(addLogin) };
+/** Returns the lines of the screen. */
+function formatStatus(status: SiteStatus): string[] {
+  const { ok, url, payments, sync, failover, rotation, expiries, usage, reloads, findings, notes } = status;
+  const dates = expiries.map(({ name, expiresAt }) => `${expiresAt.slice(0, 10)}: ${name}`);
+  const shares = usage.map(({ name, usedShare }) => `${name} ${Math.floor(usedShare * 100)}%`);
+  const rows = [
+    ["Users can be paid", formatAnswer(payments)],
+    ["Users can sync", formatAnswer(sync)],
+    ["Failover would work", formatAnswer(failover)],
+    ...(rotation === undefined ? [] : [["Key rotation", formatRotation(rotation.remainingBlocks)]]),
+    ...dates.map((date, i) => [i === 0 ? "Expires next" : "", date]),
+    ...(shares.length === 0 ? [] : [["Capacity used", shares.join(", ")]]),
+    ...(reloads.length === 0 ? [] : [["Restarts to grow", formatReloads(reloads, failover)]]),
+  ];
+  return [
+    `Fog at ${url}`,
+    "",
+    ...tableLines(rows),
+    "",
+    ...notes.map((note) => `note: ${note}`),
+    ...findings.map(formatFinding),
+    ...(ok ? ["No problem found."] : []),
+  ];
+}
+
+function formatAnswer({ ok, detail }: Answer): string {
+  if (ok === null) return `unknown: ${detail}`;
+  return `${ok ? "yes" : "no"}: ${detail}`;
+}
+
+function formatReloads(reloads: SiteStatus["reloads"], failover: Answer): string {
+  const times = reloads.map(
+    ({ part, days }) => `${part} ${days <= 1 ? "within a day" : `in about ${days} days`}`,
+  );
+  return `${times.join(", ")}${failover.ok ? "" : "; unless another host is ready, Fog is unavailable while a map loads"}`;
+}
+
+function formatRotation(remainingBlocks: number | null): string {
+  return remainingBlocks === null
+    ? "the old key is not retired yet; if mobilecoin fog rotate was interrupted, repeat it"
+    : `in progress: it ends automatically in ${remainingBlocks} block${remainingBlocks === 1 ? "" : "s"}`;
 }

@@ -1,7 +1,36 @@
-import { appendFileSync, chmodSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  chmodSync,
+  mkdirSync,
+  mkdtempDisposableSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { initSite } from "../setup/init-site.ts";
-import { prepareSite } from "./site-fixture.ts";
+import { backUpHost } from "../backup/backup-host.ts";
+import { restoreHost } from "../backup/restore-host.ts";
+import { initTestSite, prepareSite } from "./site-fixture.ts";
+
+const BUNDLES = {
+  "fog-ingest": { sha256: "01" },
+  "fog-view": { sha256: "02" },
+  "fog-ledger": { sha256: "03" },
+};
+
+/** Backs up a host as the fixture's release. */
+export async function backUpTestHost(path: string, directory: string): Promise<string> {
+  using release = mkdtempDisposableSync(join(tmpdir(), "fog-release-"));
+  const lockFile = join(release.path, "enclaves.lock.json");
+  writeFileSync(lockFile, JSON.stringify({ bundles: BUNDLES }, undefined, 2));
+  return await backUpHost(path, directory, lockFile);
+}
+
+/** Restores a host as the fixture's release. */
+export function restoreTestHost(file: string, directory: string): Promise<string> {
+  return restoreHost(file, directory, BUNDLES);
+}
 
 export function write(path: string, contents: string | Uint8Array, mode = 0o600): void {
   mkdirSync(dirname(path), { recursive: true });
@@ -12,7 +41,7 @@ export function write(path: string, contents: string | Uint8Array, mode = 0o600)
 /** Returns a stopped host whose fog.toml names files of every kind in `parent/etc`, which `outside` lists. */
 export async function prepareHost() {
   const { parent, options, files } = await prepareSite();
-  await initSite(options);
+  await initTestSite(options);
   write(join(files.keys, "server-0"), "a sealed key");
   write(files.sealRoot, new Uint8Array(32));
   const backup = join(parent, "storage/host.tar");

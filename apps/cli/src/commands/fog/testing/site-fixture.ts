@@ -4,7 +4,9 @@ import { join } from "node:path";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { formatNetwork, testnet } from "@mobilecoin-ts/sdk/internal/network";
 import { onTestFinished } from "vitest";
+import { type InitOptions, initSite } from "../setup/init-site.ts";
 import { listSiteFiles } from "../site/site-files.ts";
+import { loadNetwork } from "../site/site-network.ts";
 
 /** Returns the options of `fog init` for a simulated network that is not running, in a temporary directory. */
 export async function prepareSite() {
@@ -32,4 +34,12 @@ export async function prepareSite() {
     developmentRoot,
   };
   return { parent, options, files: listSiteFiles(options.dir) };
+}
+
+/** Runs `fog init` for a preset or a description file. */
+export function initTestSite(options: InitOptions & { readonly developmentRoot: string }) {
+  return initSite(options, {
+    findNetwork: async () => ({ network: loadNetwork(options.network, ".") }),
+    findAuthorityDirectory: () => options.developmentRoot,
+  });
 }
