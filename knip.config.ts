@@ -91,7 +91,7 @@ const config: KnipConfig = {
     "packages/*/*": {
       project: ["src/**/*.ts", "!src/generated/**"],
     },
-    "packages/devnet": {
+    "packages/{devnet,operations}": {
       project: ["src/**/*.ts", "!src/generated/**"],
     },
     "packages/fog/oblivious": {

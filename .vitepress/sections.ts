@@ -228,6 +228,7 @@ export const SECTIONS: readonly Section[] = [
             title: "Wallet",
             entries: ["packages/wallet/**"],
           },
+          ["packages/operations/README.md", "Operations"],
           {
             title: "Apps",
             entries: [

@@ -1,4 +1,4 @@
-import { FIRST_SAFE_NODE } from "../apps/cli/src/health/node-release.ts";
+import { FIRST_SAFE_NODE } from "@mobilecoin-ts/operations/health";
 import { monitoringFiles } from "./monitoring/files.ts";
 import { systemdFiles } from "./systemd.ts";
 

@@ -8,7 +8,7 @@ import {
   SOURCE_LOCK_FILE,
   type SourceLock,
 } from "../apps/cli/src/commands/enclave/lock-files.ts";
-import { PROGRAM_NAMES } from "../apps/cli/src/commands/enclave/programs.ts";
+import { PROGRAM_NAMES } from "../packages/operations/src/enclaves/programs.ts";
 
 /** Returns the pinned Node.js if this process runs the binary that SGX uses, and otherwise the locked one. */
 function describeNode(): SourceLock["node"] {

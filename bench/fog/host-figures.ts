@@ -6,8 +6,8 @@ import { grpcTransport, sleep } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus } from "@mobilecoin-ts/wire/gen/health_pb";
 import pg from "pg";
-import type { SiteSettings } from "../../apps/cli/src/commands/fog/site/site-settings.ts";
 import { freePorts } from "../../packages/devnet/src/ports.ts";
+import type { SiteSettings } from "../../packages/operations/src/fog-host/config/site-settings.ts";
 import {
   listProcessTree,
   readProportionalMemory,

@@ -7,7 +7,7 @@ import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { listSiteFiles } from "../../apps/cli/src/commands/fog/site/site-files.ts";
+import { listSiteFiles } from "../../packages/operations/src/fog-host/config/site-files.ts";
 import type { RunningCommand } from "../../test/testkit/cli/running-command.ts";
 import { temporaryPostgres } from "../../test/testkit/postgres/temporary-postgres.ts";
 import { median } from "../../test/testkit/runs/median.ts";

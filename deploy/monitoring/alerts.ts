@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
-import { readAdvice } from "../../apps/cli/src/health/advice.ts";
-import { COMPONENT_ACTIONS } from "../../apps/cli/src/health/components.ts";
+import { COMPONENT_ACTIONS, readAdvice } from "@mobilecoin-ts/operations/health";
 import { replaceGeneratedPart } from "../generated-part.ts";
 import { type Alert, type AlertGroup, capitalize } from "./alert.ts";
 import { consensusAlerts } from "./consensus-alerts.ts";

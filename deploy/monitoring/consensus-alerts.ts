@@ -1,5 +1,4 @@
-import { FAULTS } from "../../apps/cli/src/health/faults.ts";
-import { formatSelection } from "../../apps/cli/src/health/query.ts";
+import { FAULTS, formatSelection } from "@mobilecoin-ts/operations/health";
 import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 

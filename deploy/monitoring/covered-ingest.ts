@@ -1,8 +1,14 @@
 /** The query for ingest servers whose failure needs no page, because another server is scanning with their key. */
+
+import {
+  ACTIVE_HOLDERS,
+  FAILED_PARTS,
+  formatSelection,
+  KEY,
+  KEY_HELD_METRIC,
+  PARTS,
+} from "@mobilecoin-ts/operations/health";
 import { CHAIN_METRICS } from "@mobilecoin-ts/service/internal";
-import { FAILED_PARTS, PARTS } from "../../apps/cli/src/health/fog-parts.ts";
-import { ACTIVE_HOLDERS, KEY, KEY_HELD_METRIC } from "../../apps/cli/src/health/ingest-backups.ts";
-import { formatSelection } from "../../apps/cli/src/health/query.ts";
 import { TARGET } from "./targets.ts";
 
 /** A dead server exports nothing, so its last samples identify it. */

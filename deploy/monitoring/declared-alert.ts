@@ -1,6 +1,10 @@
+import {
+  CONDITIONS,
+  type ConditionName,
+  describeCondition,
+  SOURCE_COMPONENTS,
+} from "@mobilecoin-ts/operations/health";
 import { CHAIN_METRICS } from "@mobilecoin-ts/service/internal";
-import { SOURCE_COMPONENTS } from "../../apps/cli/src/health/components.ts";
-import { CONDITIONS, type ConditionName, describeCondition } from "../../apps/cli/src/health/conditions.ts";
 import type { Alert } from "./alert.ts";
 
 const SERVER = "{network=%[1]q,job=%[2]q,instance=%[3]q,role=%[4]q,exported_role=%[5]q,part=%[6]q}";

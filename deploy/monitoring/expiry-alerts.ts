@@ -1,5 +1,4 @@
-import { EXPIRY_DAYS, EXPIRY_METRIC } from "../../apps/cli/src/health/faults.ts";
-import { formatSelection } from "../../apps/cli/src/health/query.ts";
+import { EXPIRY_DAYS, EXPIRY_METRIC, formatSelection } from "@mobilecoin-ts/operations/health";
 import type { AlertGroup } from "./alert.ts";
 
 const { name: METRIC, collateralKind: COLLATERAL } = EXPIRY_METRIC;

@@ -1,16 +1,22 @@
-import { readAdvice } from "../../apps/cli/src/health/advice.ts";
-import { INSTANCE, NETWORK, selectGauge } from "../../apps/cli/src/health/chain-queries.ts";
-import { RANGE_RESERVE, REPORT_RESERVE } from "../../apps/cli/src/health/conditions.ts";
-import { FAULTS, NEARLY_FULL_MAP_SHARE } from "../../apps/cli/src/health/faults.ts";
-import { DAYS_UNTIL_FULL_METRIC, PARTS, ROOT_KEY_METRIC } from "../../apps/cli/src/health/fog-parts.ts";
+import type { Query } from "@mobilecoin-ts/operations/health";
 import {
   ACTIVE_HOLDERS,
+  DAYS_UNTIL_FULL_METRIC,
+  FAULTS,
   HOLDER_COUNTS,
+  INSTANCE,
   KEY,
+  NEARLY_FULL_MAP_SHARE,
+  NETWORK,
+  PARTS,
+  RANGE_RESERVE,
+  REPORT_RESERVE,
+  ROOT_KEY_METRIC,
+  readAdvice,
+  selectGauge,
   TAKEOVER_METRIC,
   TAKEOVER_OBSTACLES,
-} from "../../apps/cli/src/health/ingest-backups.ts";
-import type { Query } from "../../apps/cli/src/health/query.ts";
+} from "@mobilecoin-ts/operations/health";
 import { type AlertGroup, capitalize } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 

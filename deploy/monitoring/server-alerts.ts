@@ -1,5 +1,4 @@
-import { FAULTS } from "../../apps/cli/src/health/faults.ts";
-import { FAILED_PARTS, RESTART_LIMIT, RESTARTS_METRIC } from "../../apps/cli/src/health/fog-parts.ts";
+import { FAILED_PARTS, FAULTS, RESTART_LIMIT, RESTARTS_METRIC } from "@mobilecoin-ts/operations/health";
 import type { AlertGroup } from "./alert.ts";
 import { COVERED_INGEST } from "./covered-ingest.ts";
 import { declareAlert } from "./declared-alert.ts";

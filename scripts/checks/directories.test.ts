@@ -42,6 +42,42 @@ test.each([
   ]);
 });
 
+const importCli = (path: string): string[] =>
+  forbiddenReferencesIn({
+    path,
+    source: `import type { B } from "./${posix.relative(posix.dirname(path), "apps/cli/src/b.ts")}";`,
+  });
+
+test.each([
+  "apps/cli/src/commands/a.ts",
+  "test/testkit/a.ts",
+  "bench/a.ts",
+  "scripts/checks/a.ts",
+  "scripts/generate/a.ts",
+  "scripts/lock-enclaves.ts",
+  "scripts/package/a.slow.test.ts",
+])("lets %s import the CLI's sources", (path) => {
+  expect(importCli(path)).toEqual([]);
+});
+
+test.each([
+  "deploy/monitoring/a.ts",
+  "packages/operations/src/a.ts",
+  "apps/wallet/src/a.ts",
+  "entries/a.ts",
+  "examples/a.ts",
+  "scripts/package/a.ts",
+])("rejects an import of the CLI's sources by %s", (path) => {
+  expect(importCli(path)).toEqual([
+    expect.stringContaining(`${path} imports apps/cli/src/b.ts, but only tests`),
+  ]);
+});
+
+test("lets any file start the CLI as a process", () => {
+  const source = 'fork(new URL("../apps/cli/src/main.ts", import.meta.url))';
+  expect(forbiddenReferencesIn({ path: "scripts/a.ts", source })).toEqual([]);
+});
+
 const WORKER = "../test/simulations/worker.ts";
 
 test.each([

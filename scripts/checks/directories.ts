@@ -8,7 +8,7 @@ import { importsOf, type SourceFile } from "./layers.ts";
 
 const TOOLS = ["scripts", "deploy", "test/conformance"];
 
-/** Maps each directory of tests or tools to the others that it may refer to. All of them may refer to product code. */
+/** Maps each directory of tests or tools to the others that it may refer to. All of them may refer to the packages. */
 const ALLOWED: ReadonlyMap<string, readonly string[]> = new Map([
   ["bench", ["test/testkit", ...TOOLS]],
   ["test/integration", ["test/testkit", ...TOOLS]],
@@ -25,6 +25,12 @@ const PRODUCT = ["apps", "bin", "entries", "examples", "packages"];
 /** Packages build and test their WebAssembly kernels with this tooling. */
 const KERNEL_TOOLS = "scripts/kernel/";
 
+const CLI = "apps/cli/";
+
+/** Matches the tests, benchmarks, checks and generators. Code that anything else shares with the CLI belongs in a package. */
+const CLI_IMPORTERS =
+  /^(?:apps\/cli\/|test\/|bench\/|scripts\/(?:checks\/|generate\/|lock-enclaves\.ts$))|\.test\.tsx?$/;
+
 /** Paths that are relative to the module, such as the entry file of a worker. */
 const RELATIVE_PATH =
   /new URL\(\s*["'`]([^"'`]+)["'`],\s*import\.meta\.url|(?:import\.meta\.dirname,|import\.meta\.resolve\(|import\((?=`))((?:\s*["'`][^"'`]+["'`],?)+)/g;
@@ -32,12 +38,20 @@ const RELATIVE_PATH =
 /** Returns a message for each import or module-relative path in one file that points in a forbidden direction. */
 export function forbiddenReferencesIn({ path, source }: SourceFile): string[] {
   const own = findArea(path);
+  const imports = importsOf(source.replace(/(^|\s)\/\/ .*/g, "")).filter((specifier) =>
+    specifier.startsWith("."),
+  );
   const references = [
-    ...importsOf(source.replace(/(^|\s)\/\/ .*/g, "")).filter((specifier) => specifier.startsWith(".")),
+    ...imports,
     ...Array.from(source.matchAll(RELATIVE_PATH), (match) => match[1] ?? joinSegments(match[2] ?? "")),
   ];
   return references.flatMap((reference) => {
     const target = posix.join(posix.dirname(path), reference);
+    // Any file may start the CLI as a process, so only imports count.
+    if (target.startsWith(CLI) && imports.includes(reference) && !CLI_IMPORTERS.test(path))
+      return [
+        `${path} imports ${target}, but only tests, generators, checks and benchmarks may import the CLI; move the code to a package`,
+      ];
     const other = findArea(target);
     if (other === own || !ALLOWED.has(other) || ALLOWED.get(own)?.includes(other)) return [];
     if (own === "packages" && target.startsWith(KERNEL_TOOLS)) return [];

@@ -9,7 +9,7 @@ import { cyclesIn, importsOf, type SourceFile } from "./layers.ts";
 /** The layers of each source directory. A directory or file may import only from itself and from earlier rows. */
 const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
   "apps/cli/src": [
-    ["core/", "health/"],
+    ["core/"],
     ["terminal/"],
     ["context/", "files/"],
     ["options/"],
@@ -38,6 +38,14 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
     ["shell/"],
     ["locales/"],
     ["main.tsx", "worker.ts", "service-worker.ts"],
+  ],
+  "packages/operations/src": [
+    ["defaults.ts", "user-error.ts", "user-path.ts"],
+    ["chain/", "enclaves/", "health/", "trust/"],
+    ["validator/"],
+    ["doctor/", "gateway/"],
+    ["fog-host/"],
+    ["index.ts"],
   ],
   "packages/wallet/client/src": [
     ["service/", "files.ts", "test-funds.ts"],

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { describeBundle, readSourceLock } from "../../apps/cli/src/commands/enclave/lock-files.ts";
-import { PROGRAM_NAMES, programNamed } from "../../apps/cli/src/commands/enclave/programs.ts";
+import { PROGRAM_NAMES, programNamed } from "../../packages/operations/src/enclaves/programs.ts";
 
 const root = join(import.meta.dirname, "../..");
 const read = (path: string) => readFileSync(join(root, path), "utf8");

@@ -15,6 +15,7 @@ const PACKAGES = [
   createPackage("packages/fog/view"),
   createPackage("packages/wallet/sdk"),
   createPackage("packages/wallet/wallet-service"),
+  createPackage("packages/operations"),
   createPackage("packages/devnet"),
   createPackage("apps/cli"),
 ];
@@ -44,6 +45,9 @@ describe("layering check", () => {
     ["packages/node/service/src/a.ts", "wire/gen/external_pb"],
     ["packages/wallet/sdk/src/a.ts", "ledger"],
     ["packages/wallet/sdk/src/files/a.ts", "service"],
+    ["packages/operations/src/a.ts", "sdk"],
+    ["packages/operations/src/a.ts", "view"],
+    ["packages/devnet/src/a.ts", "operations"],
     ["packages/devnet/src/a.ts", "view"],
     ["apps/cli/src/a.ts", "devnet"],
   ])("lets %s import %s", (path, name) => {
@@ -57,6 +61,13 @@ describe("layering check", () => {
       "packages/wallet/wallet-service/src/a.ts",
       `import { x } from "@mobilecoin-ts/view";`,
     ],
+    ["operations from Fog", "packages/fog/view/src/a.ts", `import { x } from "@mobilecoin-ts/operations";`],
+    [
+      "the devnet from operations",
+      "packages/operations/src/a.ts",
+      `import { x } from "@mobilecoin-ts/devnet";`,
+    ],
+    ["Commander in a package", "packages/operations/src/a.ts", `import type { Command } from "commander";`],
     ["a wallet from Fog", "packages/fog/view/src/a.ts", `import { x } from "@mobilecoin-ts/sdk";`],
     ["servers from the sdk", "packages/wallet/sdk/src/a.ts", `import { x } from "@mobilecoin-ts/service";`],
     ["its own package by name", "packages/base/wire/src/a.ts", `import { x } from "@mobilecoin-ts/wire";`],

@@ -14,8 +14,9 @@ const LAYERS: Readonly<Record<string, readonly string[]>> = {
   node: ["base", "protocol"],
   fog: ["base", "protocol", "node"],
   wallet: ["base", "protocol", "node"],
-  devnet: ["base", "protocol", "node", "fog", "wallet"],
-  apps: ["base", "protocol", "node", "fog", "wallet", "devnet"],
+  operations: ["base", "protocol", "node", "fog", "wallet"],
+  devnet: ["base", "protocol", "node", "fog", "wallet", "operations"],
+  apps: ["base", "protocol", "node", "fog", "wallet", "operations", "devnet"],
 };
 
 /**
@@ -85,6 +86,8 @@ export function violationsIn(file: SourceFile, packages: readonly Package[]): st
       if (breach !== undefined) breaches.push(`${file.path} imports ${specifier}, ${breach}`);
     } else if (specifier.startsWith("..") && escapes(inside, specifier) && !(isTest && isTool(specifier))) {
       breaches.push(`${file.path} imports ${specifier}, which is outside its package`);
+    } else if (own.layer !== "apps" && specifier === "commander") {
+      breaches.push(`${file.path} imports ${specifier}, but only apps may read a command line`);
     } else if (needsBrowser && isBuiltin(specifier)) {
       breaches.push(`${file.path} uses ${specifier}, but ${own.name} must run in a browser`);
     }

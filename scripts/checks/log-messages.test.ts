@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The source files of the servers' log messages. */
-const SOURCES = ["packages/{fog,node,wallet}/*/src/**/*.ts", "apps/cli/src/**/*.ts"];
+const SOURCES = ["packages/{fog,node,wallet}/*/src/**/*.ts", "{apps/cli,packages/operations}/src/**/*.ts"];
 
 const PAGES = ["docs/operators/alerts.md", "docs/operators/fog-alerts.md"];
 

@@ -4,7 +4,7 @@ import { parseAst } from "rolldown/parseAst";
 import { Visitor } from "rolldown/utils";
 
 const ROOT = join(import.meta.dirname, "../..");
-const SOURCES = ["{apps/*,packages/devnet,packages/*/*}/src/**/*.{ts,tsx}"];
+const SOURCES = ["{apps/*,packages/devnet,packages/operations,packages/*/*}/src/**/*.{ts,tsx}"];
 /** Tests and their helpers, generated code, and the kernels, which have their own proofs. */
 const EXEMPT = /\.(test|d)\.tsx?$|\/testing[/.-]|\/(kernel|generated|gen)\//;
 

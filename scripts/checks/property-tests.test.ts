@@ -6,7 +6,10 @@ import { expect, test } from "vitest";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-const SOURCES = ["{apps/*,packages/devnet,packages/*/*}/src/**/*.ts", "{scripts,test}/**/*.ts"];
+const SOURCES = [
+  "{apps/*,packages/devnet,packages/operations,packages/*/*}/src/**/*.ts",
+  "{scripts,test}/**/*.ts",
+];
 const USES_FAST_CHECK = /^import .* from "fast-check";$/m;
 const DROPS_PROMISE = /(?<!(?:await|return|=>)\s+)\bfc\.assert\(/;
 

@@ -6,9 +6,13 @@ import { expect, test } from "vitest";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
-const SOURCES = ["packages/*/*/src/**/*.ts", "packages/devnet/src/**/*.ts", "apps/cli/src/**/*.ts"];
+const SOURCES = [
+  "packages/*/*/src/**/*.ts",
+  "packages/{devnet,operations}/src/**/*.ts",
+  "apps/cli/src/**/*.ts",
+];
 /** Tests, and `doctor`, which checks dates once and exits. */
-const EXEMPT = /\.test\.ts$|\/testing\/|\/commands\/doctor\//;
+const EXEMPT = /\.test\.ts$|\/testing\/|\/doctor\//;
 const WALL_CLOCK =
   /\bDate\.now\b|\bnew Date\(\)|\bwallClock\b|\.timestamp\(\)|\btimeOrigin\b|\bTemporal\.Now\b/g;
 /** The modules whose injected `clock` is a wall clock. */
@@ -24,8 +28,8 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/service/src/operations/startup/open-guarded.ts": 1,
 
   // Timestamps that are stored, shown or sent.
-  "apps/cli/src/commands/fog/site/wallet-description.ts": 1,
-  "apps/cli/src/commands/fog/backup/archive.ts": 1,
+  "packages/operations/src/fog-host/config/wallet-description.ts": 1,
+  "packages/operations/src/fog-host/backup/archive.ts": 1,
   "apps/cli/src/commands/devnet/run-devnet.ts": 1,
   "apps/cli/src/commands/network/describe-network.ts": 1,
   "packages/devnet/src/gateway/explorer-routes.ts": 1,
@@ -61,20 +65,20 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/service/src/operations/startup/serve-engine.ts": 1,
 
   // Validity dates of certificates, collateral and tokens, and dates from other machines.
-  "packages/fog/site/src/growth/host-maps.ts": 1,
-  "apps/cli/src/commands/fog/run/availability.ts": 1,
-  "apps/cli/src/commands/fog/setup/certificates.ts": 4,
-  "apps/cli/src/commands/fog/site/shared-files.ts": 1,
-  "apps/cli/src/commands/fog/status/check-site.ts": 1,
-  "apps/cli/src/commands/fog/status/query-status.ts": 1,
-  "packages/fog/site/src/health/clock-metric.ts": 1,
+  "packages/operations/src/fog-host/growth/host-maps.ts": 1,
+  "packages/operations/src/fog-host/run/availability.ts": 1,
+  "packages/operations/src/fog-host/setup/certificates.ts": 4,
+  "packages/operations/src/fog-host/config/shared-files.ts": 1,
+  "packages/operations/src/fog-host/status/check-site.ts": 1,
+  "packages/operations/src/fog-host/status/query-status.ts": 1,
+  "packages/operations/src/fog-host/parts/clock-metric.ts": 1,
   "apps/cli/src/commands/attest/attest-tool.ts": 1,
   "apps/cli/src/commands/fog-report-server/command.ts": 1,
   "apps/cli/src/commands/payout/run-payments.ts": 1,
   "apps/cli/src/commands/send/expired-request.ts": 1,
   "apps/cli/src/server/client-token.ts": 1,
   "packages/devnet/src/fog/devnet-fog.ts": 1,
-  "apps/cli/src/server/simulation.ts": 2,
+  "packages/operations/src/enclaves/simulation.ts": 2,
   "packages/base/runtime/src/retry-after.ts": 1,
   "packages/base/wire/src/cookie-jar.ts": 1,
   "packages/devnet/src/fog/faulty-reports.ts": 1,

@@ -15,9 +15,12 @@ function isInstalled(documents: typeof combined, target: string): boolean {
 }
 
 test("the combined package has every page that the programs and the deployment files cite", () => {
-  const sources = globSync(["{apps/*,packages/devnet,packages/*/*}/src/**/*.ts", "deploy/**/*.*"], {
-    cwd: root,
-  });
+  const sources = globSync(
+    ["{apps/*,packages/devnet,packages/operations,packages/*/*}/src/**/*.ts", "deploy/**/*.*"],
+    {
+      cwd: root,
+    },
+  );
   const cited = sources
     .filter((path) => !path.endsWith(".test.ts"))
     .flatMap((path) => readFileSync(join(root, path), "utf8").match(/(?<![\w/])docs\/[\w/-]+\.md/g) ?? []);

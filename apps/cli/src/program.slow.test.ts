@@ -5,14 +5,14 @@ import { REFERENCE_COMMANDS } from "./commands/reference-commands.ts";
 
 const program = new URL("./program.ts", import.meta.url).href;
 
-/** Runs command lines in a separate process, and returns the output and the workspace packages that the CLI imported. */
+/** Runs command lines in a separate process, and returns the output and the workspace packages that the CLI and `operations` imported. */
 function run(...lines: readonly string[]) {
   const script = `
     import { registerHooks } from "node:module";
     const loaded = new Set();
     registerHooks({
       resolve(specifier, context, next) {
-        const isFromCli = context.parentURL?.includes("/apps/cli/src/");
+        const isFromCli = ["/apps/cli/src/", "/packages/operations/src/"].some((path) => context.parentURL?.includes(path));
         if (isFromCli && specifier.startsWith("@mobilecoin-ts/")) loaded.add(specifier);
         return next(specifier, context);
       },
@@ -30,8 +30,8 @@ function run(...lines: readonly string[]) {
 test("prints help without loading the command implementations", () => {
   const names = ["account", "send", "activity", "signer", "mint-client", "consensus-tool", "attest", "demo"];
   const { said, loaded } = run("--help", ...names.map((name) => `${name} --help`));
-  // The version entry point is a single constant, which `--version` needs.
-  expect(loaded).toBe("@mobilecoin-ts/runtime/version");
+  // These have the error class and the path parser, and the constant that `--version` needs.
+  expect(loaded.split(",").sort()).toEqual(["@mobilecoin-ts/operations", "@mobilecoin-ts/runtime/version"]);
   for (const name of names) {
     expect(said).toMatch(new RegExp(`^  ${name} +\\S`, "m"));
     expect(said).toContain(`Usage: mobilecoin ${name}`);
@@ -46,7 +46,7 @@ test("no command's help imports a server or a database", () => {
   for (const name of names) expect(said).toContain(`Usage: mobilecoin ${name}`);
 
   const implementation =
-    /-ts\/(consensus\/node|devnet|enclave|explorer-api|fog-(?!shards)\w+|ledger-\w+|recovery|wallet-service)(\/internal)?$/;
+    /-ts\/(consensus\/node|devnet|enclave|explorer-api|fog-(?!shards)\w+|ledger-\w+|operations\/(doctor|fog-host\/\w+|gateway)|recovery|wallet-service)(\/internal)?$/;
   expect(loaded.split(",").filter((name) => implementation.test(name))).toEqual([]);
 });
 

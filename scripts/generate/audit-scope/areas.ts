@@ -136,16 +136,10 @@ export const SCOPE: Scope = {
     {
       name: "Fog hosts",
       risk: "lose ingress keys, or hide payments from phones",
-      directories: listInside("packages/fog", [
-        "ingest",
-        "recovery",
-        "report",
-        "blocks",
-        "view",
-        "ledger",
-        "shards",
-        "site",
-      ]),
+      directories: [
+        ...listInside("packages/fog", ["ingest", "recovery", "report", "blocks", "view", "ledger", "shards"]),
+        "packages/operations/src/fog-host",
+      ],
       checks: {
         "Failover simulation": "test/simulations/fog/README.md",
         "Fog tests": "test/integration/fog",
@@ -184,9 +178,9 @@ export const SCOPE: Scope = {
       },
     },
     {
-      name: "Command line",
+      name: "Command line and operations",
       risk: "expose key files, repeat a payout, or misconfigure a server",
-      directories: ["apps/cli"],
+      directories: ["apps/cli", "packages/operations"],
       checks: {
         "Wallet commands": "test/integration/apps/cli-wallet.network.test.ts",
         payouts: "test/integration/failures/payout.long.test.ts",

@@ -1,4 +1,6 @@
-import { CapacityPlanner, calculateMapCosts, formatBytes } from "@mobilecoin-ts/fog-site/internal/planning";
+import { CapacityPlanner } from "../../../packages/operations/src/fog-host/planning/capacities.ts";
+import { formatBytes } from "../../../packages/operations/src/fog-host/planning/format-size.ts";
+import { calculateMapCosts } from "../../../packages/operations/src/fog-host/planning/map-costs.ts";
 
 const COSTS = await calculateMapCosts();
 const OUTPUTS = [1e3, 1e6, 4e6, 10e6, 20e6];

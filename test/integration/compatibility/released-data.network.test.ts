@@ -9,9 +9,9 @@ import { LedgerStore, verifyLedger } from "@mobilecoin-ts/ledger-store";
 import { WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { formatTokenAmount, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readIdentities } from "../../../apps/cli/src/files/trust-files.ts";
 import { VoteDatabase } from "../../../packages/node/consensus/src/node/votes/vote-database.ts";
 import { VoteFiles } from "../../../packages/node/consensus/src/node/votes/vote-files.ts";
+import { readIdentities } from "../../../packages/operations/src/trust/trust-files.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { describeReleases, extractArchive, listArchive } from "./released.ts";
 

@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { healthRoutes, startServer } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
-import { CONDITIONS } from "../../../apps/cli/src/health/conditions.ts";
 import { EXAMPLES, hasHelm } from "../../../deploy/chart.ts";
 import { deploymentFiles, GENERATED } from "../../../deploy/files.ts";
 import { ANSWERS, type SettingKind } from "../../../deploy/reference/equivalents.ts";
 import { SERVERS } from "../../../deploy/servers.ts";
+import { CONDITIONS } from "../../../packages/operations/src/health/conditions.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { readExample, templateOf } from "../../testkit/kubernetes/manifests.ts";
 

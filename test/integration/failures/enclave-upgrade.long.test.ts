@@ -6,7 +6,7 @@ import { simulatedSigStruct } from "@mobilecoin-ts/attestation";
 import { DEVNET_TEST_PHRASE, Devnet, devnetAccount, sigStructFile } from "@mobilecoin-ts/devnet";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { readSignerIdentity } from "../../../apps/cli/src/files/trust-files.ts";
+import { readSignerIdentity } from "../../../packages/operations/src/trust/trust-files.ts";
 import { describeDevnet, startWalletServiceProcess } from "./wallet-service-process.ts";
 
 const PATIENTLY = { timeout: 120_000, interval: 200 };

@@ -10,12 +10,12 @@ import {
   governorKeyFile,
   nodeLedgerFolder,
 } from "@mobilecoin-ts/devnet";
-import { startReport } from "@mobilecoin-ts/fog-site/internal";
 import { httpTransport, localNetwork, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { runWords } from "../../../apps/cli/src/program.ts";
 import { loadOrCreateReportSigner } from "../../../packages/devnet/src/fog/report-signer-file.ts";
+import { startReport } from "../../../packages/operations/src/fog-host/servers/client-servers.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { ScrapedMetrics } from "../operators/scraped-metrics.ts";
 import { RoundTripCounter } from "./round-trip-counter.ts";

@@ -1,15 +1,15 @@
 /** Projects five years of a single host's growth. The chain only claims its size, and no map is allocated. */
 import { ledgerBlocks } from "@mobilecoin-ts/fog-blocks";
 import { MAX_OUTPUT_CAPACITY } from "@mobilecoin-ts/fog-ledger/internal";
-import { HostMaps } from "@mobilecoin-ts/fog-site/internal/host";
-import {
-  calculateMapCosts,
-  GROWING_PARTS,
-  type GrowingPart,
-} from "@mobilecoin-ts/fog-site/internal/planning";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { afterAll, expect, test } from "vitest";
 import { TestLedger } from "../../../packages/fog/ledger/src/testing/test-ledger.ts";
+import { HostMaps } from "../../../packages/operations/src/fog-host/growth/host-maps.ts";
+import {
+  GROWING_PARTS,
+  type GrowingPart,
+} from "../../../packages/operations/src/fog-host/planning/capacities.ts";
+import { calculateMapCosts } from "../../../packages/operations/src/fog-host/planning/map-costs.ts";
 
 const FIRST_OUTPUTS = 10e6;
 const OUTPUTS_PER_YEAR = 2e6;

@@ -1,17 +1,21 @@
 import { join } from "node:path";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
-import { LoadingMark, SupervisedPart } from "@mobilecoin-ts/fog-site/internal";
-import { growMaps, Handover, HostHealth, HostMaps } from "@mobilecoin-ts/fog-site/internal/host";
-import { countRecentOutputs } from "@mobilecoin-ts/fog-site/internal/planning";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { expect, test } from "vitest";
-import { inThisProcess } from "../../../apps/cli/src/commands/fog/run/parts.ts";
-import { readMapCosts } from "../../../apps/cli/src/commands/fog/site/map-costs.ts";
-import { initTestSite, prepareSite } from "../../../apps/cli/src/commands/fog/testing/site-fixture.ts";
-import { selectGauge } from "../../../apps/cli/src/health/chain-queries.ts";
-import { parseSamples } from "../../../apps/cli/src/health/samples.ts";
 import { TestChain } from "../../../packages/fog/ingest/src/testing/test-chain.ts";
+import { readMapCosts } from "../../../packages/operations/src/fog-host/config/map-costs.ts";
+import { growMaps } from "../../../packages/operations/src/fog-host/growth/grow-maps.ts";
+import { Handover } from "../../../packages/operations/src/fog-host/growth/handover.ts";
+import { HostMaps } from "../../../packages/operations/src/fog-host/growth/host-maps.ts";
+import { HostHealth } from "../../../packages/operations/src/fog-host/health/host-health.ts";
+import { LoadingMark } from "../../../packages/operations/src/fog-host/parts/loading-mark.ts";
+import { SupervisedPart } from "../../../packages/operations/src/fog-host/parts/supervised-part.ts";
+import { countRecentOutputs } from "../../../packages/operations/src/fog-host/planning/count-contents.ts";
+import { inThisProcess } from "../../../packages/operations/src/fog-host/run/parts.ts";
+import { initTestSite, prepareSite } from "../../../packages/operations/src/fog-host/testing/site-fixture.ts";
+import { selectGauge } from "../../../packages/operations/src/health/chain-queries.ts";
+import { parseSamples } from "../../../packages/operations/src/health/samples.ts";
 
 test("view restarts to grow if a larger map fits, and waits for a loading host unless it is full", async () => {
   const { parent, options } = await prepareSite();

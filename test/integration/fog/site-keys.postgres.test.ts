@@ -3,8 +3,6 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node
 import { join } from "node:path";
 import { ledgerBlocks, signatureTimestamps } from "@mobilecoin-ts/fog-blocks";
 import { readKeys } from "@mobilecoin-ts/fog-ingest/internal";
-import { type ControlCommand, HostRegistry, sendControl } from "@mobilecoin-ts/fog-site/internal";
-import { checkSealedKeys, startIngestPart } from "@mobilecoin-ts/fog-site/internal/keys";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
@@ -12,6 +10,12 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
 import { FogUser } from "../../../packages/fog/ingest/src/testing/fog-user.ts";
 import { TestCluster } from "../../../packages/fog/ingest/src/testing/test-cluster.ts";
+import { type ControlCommand, sendControl } from "../../../packages/operations/src/fog-host/keys/control.ts";
+import { HostRegistry } from "../../../packages/operations/src/fog-host/keys/host-registry.ts";
+import {
+  checkSealedKeys,
+  startIngestPart,
+} from "../../../packages/operations/src/fog-host/keys/start-ingest-part.ts";
 import {
   hasPostgres,
   type TemporaryPostgres,

@@ -15,7 +15,7 @@ import {
 import { dirname, join } from "node:path";
 import { test } from "vitest";
 import { readSgxLock } from "../../../apps/cli/src/commands/enclave/lock-files.ts";
-import { PROGRAM_NAMES } from "../../../apps/cli/src/commands/enclave/programs.ts";
+import { PROGRAM_NAMES } from "../../../packages/operations/src/enclaves/programs.ts";
 import { hasGramine, NO_GRAMINE } from "./installed-gramine.ts";
 
 const ROOT = join(import.meta.dirname, "../../..");

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { FIRST_SAFE_NODE } from "../../../apps/cli/src/health/node-release.ts";
+import { FIRST_SAFE_NODE } from "../../../packages/operations/src/health/node-release.ts";
 import { ANSIBLE_SETTINGS } from "./playbook-tasks.ts";
 
 const PLAYBOOK = join(import.meta.dirname, "../../../deploy/fog/playbook");

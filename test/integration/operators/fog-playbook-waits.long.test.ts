@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { describeProgress } from "@mobilecoin-ts/runtime/internal";
 import { describe, expect, test } from "vitest";
-import { describeLoading } from "../../../apps/cli/src/commands/fog/run/loading-progress.ts";
+import { describeLoading } from "../../../packages/operations/src/fog-host/run/loading-progress.ts";
 import { hasAnsible, PlaybookTasks } from "./playbook-tasks.ts";
 
 function describeStatus(

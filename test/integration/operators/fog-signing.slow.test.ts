@@ -1,8 +1,9 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { CapacityPlanner, calculateMapCosts } from "@mobilecoin-ts/fog-site/internal/planning";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { CapacityPlanner } from "../../../packages/operations/src/fog-host/planning/capacities.ts";
+import { calculateMapCosts } from "../../../packages/operations/src/fog-host/planning/map-costs.ts";
 import { ScriptedMachine } from "./scripted-machine.ts";
 
 const PROJECT = join(import.meta.dirname, "../../..");

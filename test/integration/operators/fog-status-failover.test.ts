@@ -1,14 +1,14 @@
-import { formatReport } from "@mobilecoin-ts/fog-site/internal";
 import { expect, test } from "vitest";
-import { Findings } from "../../../apps/cli/src/commands/doctor/findings.ts";
-import { checkFailover } from "../../../apps/cli/src/commands/fog/status/check-failover.ts";
-import { labelHost, THIS_HOST } from "../../../apps/cli/src/commands/fog/status/check-host.ts";
+import { Findings } from "../../../packages/operations/src/doctor/findings.ts";
+import { formatReport } from "../../../packages/operations/src/fog-host/health/health-report.ts";
+import { checkFailover } from "../../../packages/operations/src/fog-host/status/check-failover.ts";
+import { labelHost, THIS_HOST } from "../../../packages/operations/src/fog-host/status/check-host.ts";
 import {
   checkImpairments,
   postponeRestore,
   qualifyAnswer,
-} from "../../../apps/cli/src/commands/fog/status/check-impairments.ts";
-import { parseSamples } from "../../../apps/cli/src/health/samples.ts";
+} from "../../../packages/operations/src/fog-host/status/check-impairments.ts";
+import { parseSamples } from "../../../packages/operations/src/health/samples.ts";
 import { listHostMetrics, listRotatingHostMetrics } from "../../testkit/monitoring/ingest-metrics.ts";
 
 const host = (reason: string) => listHostMetrics({ "01": reason });

@@ -1,10 +1,10 @@
 import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { HostRegistry } from "@mobilecoin-ts/fog-site/internal";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { expect, test } from "vitest";
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { HostRegistry } from "../../../packages/operations/src/fog-host/keys/host-registry.ts";
 import { Operator, type Procedure, readProcedure, sliceProcedure } from "../../testkit/cli/procedure.ts";
 import { installCommand } from "../../testkit/cli/terminal.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";

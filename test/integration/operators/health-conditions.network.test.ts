@@ -6,11 +6,11 @@ import { fileURLToPath } from "node:url";
 import { sleep, systemClock } from "@mobilecoin-ts/runtime";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { z } from "zod";
-import { CATCH_UP_MS } from "../../../apps/cli/src/commands/doctor/compare-heights.ts";
-import { readAdvice } from "../../../apps/cli/src/health/advice.ts";
-import { COMPONENT_ACTIONS } from "../../../apps/cli/src/health/components.ts";
-import { CONDITIONS, type ConditionName } from "../../../apps/cli/src/health/conditions.ts";
 import { ALERTS, alertTests } from "../../../deploy/monitoring/alerts.ts";
+import { CATCH_UP_MS } from "../../../packages/operations/src/doctor/compare-heights.ts";
+import { readAdvice } from "../../../packages/operations/src/health/advice.ts";
+import { COMPONENT_ACTIONS } from "../../../packages/operations/src/health/components.ts";
+import { CONDITIONS, type ConditionName } from "../../../packages/operations/src/health/conditions.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import {
   listHostMetrics,

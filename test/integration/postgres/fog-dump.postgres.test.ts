@@ -4,10 +4,10 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";
 import { expect, test, vi } from "vitest";
-import { prepareSite } from "../../../apps/cli/src/commands/fog/testing/site-fixture.ts";
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
 import { TestChain } from "../../../packages/fog/ingest/src/testing/test-chain.ts";
 import { serveNode } from "../../../packages/node/ledger-sync/src/testing/node-server.ts";
+import { prepareSite } from "../../../packages/operations/src/fog-host/testing/site-fixture.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { serveLedgerArchive } from "../../testkit/ledger/serve-archive.ts";
 import {

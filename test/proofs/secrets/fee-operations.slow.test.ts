@@ -1,7 +1,7 @@
 /** Every operator, condition and lookup on a fee or a token id in the consensus enclave's bundle must be listed here. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { programNamed } from "../../../apps/cli/src/commands/enclave/programs.ts";
+import { programNamed } from "../../../packages/operations/src/enclaves/programs.ts";
 import { findFeeOperations } from "./fee-operations.ts";
 
 const PERMITTED: Readonly<Record<string, readonly string[]>> = {

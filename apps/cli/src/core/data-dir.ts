@@ -1,4 +1,4 @@
-import { userPath } from "./user-path.ts";
+import { userPath } from "@mobilecoin-ts/operations";
 
 /**
  * Returns the data directory, which holds the local network and its accounts. Uses the option if it is set, then

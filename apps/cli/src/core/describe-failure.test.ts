@@ -1,6 +1,6 @@
 import { Code, ConnectError } from "@connectrpc/connect";
+import { UserError } from "@mobilecoin-ts/operations";
 import { expect, test } from "vitest";
-import { CliError } from "./cli-error.ts";
 import { describeFailure, exitCodeOf } from "./describe-failure.ts";
 
 const lines = (...text: readonly string[]) => text.join("\n");
@@ -8,7 +8,7 @@ const lines = (...text: readonly string[]) => text.join("\n");
 test("prints a failure with each cause once, followed by the advice", () => {
   const root = Object.assign(new Error("connection refused"), { code: "ECONNREFUSED" });
   const middle = new Error("no answer: connection refused", { cause: root });
-  const failure = new CliError("the node cannot be asked", {
+  const failure = new UserError("the node cannot be asked", {
     cause: middle,
     advice: "start it",
     exitCode: 3,
@@ -49,7 +49,7 @@ test("keeps the reason of each independent error", () => {
 });
 
 test("prints the original failure before cleanup failures", () => {
-  const first = new CliError("no block 7", { advice: "name another one", exitCode: 2 });
+  const first = new UserError("no block 7", { advice: "name another one", exitCode: 2 });
   const closing = new SuppressedError(
     new Error("disk full"),
     first,

@@ -1,5 +1,5 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { resourceExhaustionOf } from "@mobilecoin-ts/runtime";
-import { CliError } from "./cli-error.ts";
 
 /**
  * The maximum number of lines in an error report. The limit keeps the first lines, which are the most useful, from
@@ -28,7 +28,7 @@ export function describeFailure(failure: unknown): string {
   const shown = lines.slice(0, MAX_LINES).map(({ indent, text }) => `${"  ".repeat(indent)}${text}`);
   if (lines.length > MAX_LINES) shown.push(`  and ${lines.length - MAX_LINES} more`);
   shown.push(...exhaustionAdvice(first));
-  if (first instanceof CliError && first.advice !== undefined) shown.push(`  ${first.advice}`);
+  if (first instanceof UserError && first.advice !== undefined) shown.push(`  ${first.advice}`);
   return shown.join("\n");
 }
 
@@ -49,7 +49,7 @@ function exhaustionAdvice(failure: unknown): string[] {
 /** Returns the process exit code for a failure. */
 export function exitCodeOf(failure: unknown): number {
   const first = firstFailure(failure);
-  return first instanceof CliError ? first.exitCode : 1;
+  return first instanceof UserError ? first.exitCode : 1;
 }
 
 /** Returns the original failure, stripping away any cleanup errors that wrap it. */

@@ -1,5 +1,5 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { onStopSignal } from "@mobilecoin-ts/service/client";
-import { CliError } from "./cli-error.ts";
 
 /** The exit status after Ctrl-C. */
 export const INTERRUPTED = 130;
@@ -15,7 +15,7 @@ export async function interruptible<T>(
   const controller = new AbortController();
   using _ = onStopSignal((isRepeat) => {
     if (isRepeat) process.exit(INTERRUPTED);
-    controller.abort(new CliError("stopped", { advice, exitCode: INTERRUPTED }));
+    controller.abort(new UserError("stopped", { advice, exitCode: INTERRUPTED }));
   });
   return await work(controller.signal);
 }

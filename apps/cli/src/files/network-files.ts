@@ -1,6 +1,8 @@
 import { bytesToHex, ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import { decodeText, parseJson } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { userPath } from "@mobilecoin-ts/operations";
+import { readSigningKey } from "@mobilecoin-ts/operations/trust";
 import {
   formatNetwork,
   mainnet,
@@ -11,10 +13,8 @@ import {
   signNetwork,
   testnet,
 } from "@mobilecoin-ts/sdk";
-import { userPath } from "../core/user-path.ts";
 import { escapeStream } from "../terminal/escape-controls.ts";
 import { printLine, type Terminal } from "../terminal/terminal.ts";
-import { readSigningKey } from "./key-files.ts";
 import { requireFreeOutput, writeOutput } from "./output-file.ts";
 
 const PUBLIC_NETWORKS: ReadonlyMap<string, Network> = new Map([

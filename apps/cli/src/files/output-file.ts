@@ -14,9 +14,9 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { UserError } from "@mobilecoin-ts/operations";
 import { writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { renameWithRetrySync } from "@mobilecoin-ts/runtime/internal/rename";
-import { CliError } from "../core/cli-error.ts";
 
 /**
  * The maximum size of a file that can be recognized as the output of an earlier command, in bytes. Larger files are not
@@ -45,23 +45,23 @@ export interface OutputRule {
  * Checks that writing to `path` would not destroy the user's data. Missing files, empty files, pipes and `/dev/stdout`
  * are always allowed. Commands also call this before starting slow work.
  *
- * @throws CliError if the file contains anything that the rule does not allow replacing.
+ * @throws UserError if the file contains anything that the rule does not allow replacing.
  */
 export function requireFreeOutput(path: string, rule: OutputRule): void {
   const target = statOf(path);
   if (target === undefined || isStream(path, target)) return;
   if (target.isDirectory()) {
-    throw new CliError(`${path} is a directory`, { advice: "specify an output file; nothing was changed" });
+    throw new UserError(`${path} is a directory`, { advice: "specify an output file; nothing was changed" });
   }
   if (rule.updates !== undefined && isSameFile(target, rule.updates)) return;
   if (rule.inputs?.some((input) => input !== undefined && isSameFile(target, input))) {
-    throw new CliError(`${path} is an input of this command and would be overwritten`, {
+    throw new UserError(`${path} is an input of this command and would be overwritten`, {
       advice: "choose another output file; nothing was changed",
     });
   }
   if (rule.overwrite === true || target.size === 0n || isOwnResult(path, target, rule)) return;
   const overwriteHint = "overwrite" in rule ? ", or add --overwrite to replace it" : "";
-  throw new CliError(`${path} already exists and was not written by this command`, {
+  throw new UserError(`${path} already exists and was not written by this command`, {
     advice: `choose another output file${overwriteHint}; nothing was changed`,
   });
 }
@@ -69,7 +69,7 @@ export function requireFreeOutput(path: string, rule: OutputRule): void {
 /**
  * Writes a command's result. The file is created or replaced atomically.
  *
- * @throws CliError if `requireFreeOutput` rejects the path or the file cannot be written.
+ * @throws UserError if `requireFreeOutput` rejects the path or the file cannot be written.
  */
 export function writeOutput(path: string, content: string | Uint8Array, rule: OutputRule): void {
   requireFreeOutput(path, rule);
@@ -85,7 +85,7 @@ export function writeOutput(path: string, content: string | Uint8Array, rule: Ou
   }
 }
 
-/** Checks that a new result can be created, without creating it. @throws CliError if its directory is missing or read-only. */
+/** Checks that a new result can be created, without creating it. @throws UserError if its directory is missing or read-only. */
 export function requireWritableOutput(path: string): void {
   if (statOf(path) !== undefined) return;
   try {
@@ -95,24 +95,24 @@ export function requireWritableOutput(path: string): void {
   }
 }
 
-function cannotWrite(path: string, cause: unknown): CliError {
-  return new CliError(`cannot write ${path}`, {
+function cannotWrite(path: string, cause: unknown): UserError {
+  return new UserError(`cannot write ${path}`, {
     cause,
     advice: "check that the directory exists and that you can write to it",
   });
 }
 
-/** Creates a file that only its owner can read. @throws CliError if the file exists or cannot be written. */
+/** Creates a file that only its owner can read. @throws UserError if the file exists or cannot be written. */
 export function createSecretFile(path: string, content: string): void {
   try {
     if (writeFileAtomicallySync(path, content, { secret: true, exclusive: true })) return;
   } catch (cause) {
-    throw new CliError(`cannot write ${path}`, {
+    throw new UserError(`cannot write ${path}`, {
       cause,
       advice: "check that the directory exists and that you can write to it; nothing was changed",
     });
   }
-  throw new CliError(`cannot write ${path}: it already exists and may contain a key that is still in use`, {
+  throw new UserError(`cannot write ${path}: it already exists and may contain a key that is still in use`, {
     advice: "choose another file; an existing file is never overwritten",
   });
 }
@@ -146,7 +146,7 @@ function isRenameForbidden(error: unknown): boolean {
   return code === "EACCES" || code === "EPERM" || code === "EBUSY" || code === "EROFS";
 }
 
-/** Returns an output file's metadata, or undefined if it is missing. @throws CliError if it cannot be examined. */
+/** Returns an output file's metadata, or undefined if it is missing. @throws UserError if it cannot be examined. */
 function statOf(path: string): BigIntStats | undefined {
   try {
     return statSync(path, { bigint: true, throwIfNoEntry: false });

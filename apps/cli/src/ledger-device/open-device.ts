@@ -18,7 +18,7 @@ export async function openDevice(
   return ledgerSigner({ ...account, connect, onStatus: statusPrinter(terminal) });
 }
 
-/** Reads the view keys of an account from a Ledger device. @throws CliError on Ctrl-C; the `Device…` SdkErrors */
+/** Reads the view keys of an account from a Ledger device. @throws UserError on Ctrl-C; the `Device…` SdkErrors */
 export function readViewKeys(
   terminal: Terminal,
   options: DeviceOptions,

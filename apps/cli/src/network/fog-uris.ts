@@ -1,14 +1,14 @@
 import type { FogUris } from "@mobilecoin-ts/devnet/access";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { SERVICES, ServiceUri, WireError } from "@mobilecoin-ts/wire";
-import { CliError } from "../core/cli-error.ts";
 import type { FogUriOptions } from "../options/shared-options.ts";
 
 /**
  * Returns the Fog view and ledger URIs from the options, falling back to `otherwise`. Returns undefined unless both are
  * known.
  *
- * @throws CliError if a URI is invalid
+ * @throws UserError if a URI is invalid
  */
 export function fogUrisOf(
   { fogView, fogLedger }: FogUriOptions,
@@ -41,7 +41,7 @@ function uriOf(kind: "fogView" | "fogLedger", text: string): ServiceUri {
   } catch (cause) {
     if (!(cause instanceof WireError)) throw cause;
     // Do not echo the URI, because it may contain a password.
-    throw new CliError("invalid Fog service URI", {
+    throw new UserError("invalid Fog service URI", {
       cause,
       advice: `expected a URI such as http://localhost:5200 or ${scheme}://fog.example:443/`,
     });

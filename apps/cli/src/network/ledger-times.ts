@@ -2,8 +2,8 @@ import { join } from "node:path";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { type Timestamp, WatcherDb } from "@mobilecoin-ts/ledger-sync";
 import { TimeRecorder } from "@mobilecoin-ts/ledger-sync/internal";
+import { archiveUrl } from "@mobilecoin-ts/operations";
 import type { Closeable, Logger } from "@mobilecoin-ts/service";
-import { archiveUrl } from "./archive-url.ts";
 
 export interface LedgerTimes extends Closeable {
   readonly recorder: TimeRecorder;

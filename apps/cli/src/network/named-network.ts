@@ -1,7 +1,7 @@
 import { hasNetworkPlan, readNetworkPlan } from "@mobilecoin-ts/devnet/access";
+import { userPath } from "@mobilecoin-ts/operations";
 import { localNetwork, mainnet, type Network, testnet } from "@mobilecoin-ts/sdk";
 import { dataDirOf } from "../core/data-dir.ts";
-import { userPath } from "../core/user-path.ts";
 import { readNetworkFile } from "../files/network-files.ts";
 
 /**

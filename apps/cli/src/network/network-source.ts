@@ -2,17 +2,21 @@ import { join } from "node:path";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { followLedger, observeLedger, parseQuorumSet, type SyncStall } from "@mobilecoin-ts/ledger-sync";
 import { SYNC_TASK } from "@mobilecoin-ts/ledger-sync/internal";
+import { archiveUrl, UserError } from "@mobilecoin-ts/operations";
+import {
+  archivesOf,
+  openBlockSources,
+  peersOf,
+  readNodeUri,
+  requireDistinctServers,
+} from "@mobilecoin-ts/operations/chain";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { type Progress, ProgressMeter } from "@mobilecoin-ts/runtime/internal";
 import { connectNetwork, type FogAccess, type LedgerAccess, type Network } from "@mobilecoin-ts/sdk";
 import { connectLedger, nodeThreads } from "@mobilecoin-ts/sdk/files";
 import { connectVerifiedBlocks } from "@mobilecoin-ts/sdk/internal/verified-connection";
 import { type Closeable, grpcTransport, type Logger, type MetricsRegistry } from "@mobilecoin-ts/service";
-import { CliError } from "../core/cli-error.ts";
-import { archiveUrl } from "./archive-url.ts";
-import { archivesOf, openBlockSources, peersOf, requireDistinctServers } from "./block-sources.ts";
 import { type LedgerTimes, openLedgerTimes } from "./ledger-times.ts";
-import { readNodeUri } from "./node-connection.ts";
 
 export interface NetworkSourceOptions {
   /**
@@ -55,7 +59,7 @@ export interface NetworkSource extends Closeable {
  * Opens the block source that the options select: a ledger that the service syncs from archives, a ledger that another
  * process syncs, or by default verified blocks. It trusts Fog only with `noVerifyBlocks`, and never as a fallback.
  *
- * @throws CliError if the network lacks the servers or archives that the source needs
+ * @throws UserError if the network lacks the servers or archives that the source needs
  */
 export function openNetworkSource(
   network: Network,
@@ -69,7 +73,7 @@ export function openNetworkSource(
   if (archives.length > 0) return followedLedger(network, archives, options, logger, metrics);
   if (ledgerDb === undefined && !options.noVerifyBlocks) return openVerifiedBlocks(network, options, logger);
   if (ledgerDb === undefined && network.fogView.length === 0) {
-    throw new CliError("the wallet service has no ledger to read", {
+    throw new UserError("the wallet service has no ledger to read", {
       advice:
         "pass block archives with --tx-source-url, or pass a ledger that another process syncs with --ledger-db",
     });
@@ -94,7 +98,7 @@ function threadsOf({ numWorkers }: NetworkSourceOptions) {
 
 function openVerifiedBlocks(network: Network, options: NetworkSourceOptions, log: Logger): NetworkSource {
   if (network.fogLedger.length === 0) {
-    throw new CliError(
+    throw new UserError(
       "a wallet service without a ledger needs a Fog ledger server for rings, but the network lists none",
       {
         advice:
@@ -104,7 +108,7 @@ function openVerifiedBlocks(network: Network, options: NetworkSourceOptions, log
     );
   }
   if (options.txSourceUrl.length === 0 && !network.archives?.length) {
-    throw new CliError(
+    throw new UserError(
       `the wallet service verifies blocks, but the network ${network.name} lists no archives`,
       {
         advice:

@@ -1,6 +1,6 @@
+import { archivesOf, peersOf } from "@mobilecoin-ts/operations/chain";
 import { mainnet } from "@mobilecoin-ts/sdk";
 import { expect, test } from "vitest";
-import { archivesOf, peersOf } from "./block-sources.ts";
 import { withOverrides } from "./trusted-network.ts";
 
 test("specified peers and archives replace those of the preset", () => {

@@ -1,6 +1,6 @@
+import { readSignerIdentity } from "@mobilecoin-ts/operations/trust";
 import type { Network, NetworkEnclave } from "@mobilecoin-ts/sdk";
 import { Option } from "commander";
-import { readSignerIdentity } from "../files/trust-files.ts";
 import { NETWORK_NAMES } from "../options/shared-options.ts";
 
 export interface TrustedNetworkOptions {
@@ -35,7 +35,7 @@ export function pinEnclavesOption(): Option {
 /**
  * Returns the trusted network, with any overrides from the options applied.
  *
- * @throws CliError if a SIGSTRUCT is invalid, or any error from `networkNamed`.
+ * @throws UserError if a SIGSTRUCT is invalid, or any error from `networkNamed`.
  */
 export async function trustedNetwork(options: TrustedNetworkOptions): Promise<Network> {
   const { networkNamed } = await import("./named-network.ts");
@@ -47,7 +47,7 @@ export async function trustedNetwork(options: TrustedNetworkOptions): Promise<Ne
  * Returns a copy of a network with the chain id, nodes and Fog ingest enclave overridden by the options. Like the
  * reference's servers, it trusts the network's enclave signer, unless `pinEnclaves` is set.
  *
- * @throws CliError if a SIGSTRUCT is invalid.
+ * @throws UserError if a SIGSTRUCT is invalid.
  */
 export function withOverrides(known: Network, options: TrustedNetworkOptions): Network {
   const { chainId, peer = [], fogIngestEnclaveCss: css, pinEnclaves = false } = options;

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
+import { userPath } from "@mobilecoin-ts/operations";
 import { Argument, type Command, Option } from "commander";
-import { userPath } from "../core/user-path.ts";
 
 /** The environment variable values that turn a boolean flag off. */
 const NO = /^(?:n|no|f|false|off|0|)$/i;

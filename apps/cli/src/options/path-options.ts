@@ -1,5 +1,5 @@
+import { userPath } from "@mobilecoin-ts/operations";
 import type { Command } from "commander";
-import { userPath } from "../core/user-path.ts";
 
 /**
  * The placeholder names that mark an option or argument as a path. An `archive` value may also be a URL, and an

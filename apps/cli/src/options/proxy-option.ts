@@ -1,6 +1,6 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../context/command-context.ts";
-import { CliError } from "../core/cli-error.ts";
 import type { DeviceOptions } from "./device-options.ts";
 
 /** The commands that connect only to the servers that they start on this machine. */
@@ -40,13 +40,13 @@ export function applyProxyOption(program: Command, { running }: CommandContext):
     const [name = ""] = program.args;
     if (proxy === undefined || LOCAL_COMMANDS.has(name)) return;
     if (DIRECT_COMMANDS.has(name)) {
-      throw new CliError(`MC_PROXY is set, but ${name} cannot use a proxy`, {
+      throw new UserError(`MC_PROXY is set, but ${name} cannot use a proxy`, {
         advice: "to let this command connect directly, run it without MC_PROXY",
         exitCode: 2,
       });
     }
     if (running !== undefined) {
-      throw new CliError("the devnet prompt cannot use a proxy", {
+      throw new UserError("the devnet prompt cannot use a proxy", {
         advice: "run the command in another terminal, or remove --proxy and MC_PROXY",
       });
     }

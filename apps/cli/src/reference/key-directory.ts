@@ -7,17 +7,17 @@ import {
   parseKeyFile,
 } from "@mobilecoin-ts/account";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { CliError } from "../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 
 export function readAccount(file: string): AccountKey {
   return accountKeyOfKeyFile(parseKeyFile(readTextFile(file)));
 }
 
-/** Reads the accounts in a directory, ordered by file name. @throws CliError if there are fewer than `min` */
+/** Reads the accounts in a directory, ordered by file name. @throws UserError if there are fewer than `min` */
 export function readAccounts(directory: string, min = 1): readonly AccountKey[] {
   const names = readdirSync(directory).filter((name) => name.endsWith(".json"));
   if (names.length < min) {
-    throw new CliError(`expected at least ${min} key files in ${directory}, found ${names.length}`, {
+    throw new UserError(`expected at least ${min} key files in ${directory}, found ${names.length}`, {
       advice: "generate them with: mobilecoin sample-keys",
     });
   }

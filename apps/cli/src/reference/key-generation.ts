@@ -9,9 +9,9 @@ import {
   type SampleKey,
 } from "@mobilecoin-ts/account";
 import { equalBytes, hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
+import { UserError } from "@mobilecoin-ts/operations";
+import { readAuthoritySpki } from "@mobilecoin-ts/operations/trust";
 import { type Command, InvalidArgumentError } from "commander";
-import { CliError } from "../core/cli-error.ts";
-import { readAuthoritySpki } from "../files/fog-authority.ts";
 import { writeOutput } from "../files/output-file.ts";
 import { withEnvironment } from "../options/environment.ts";
 
@@ -68,7 +68,7 @@ export function fogOf({
   if (root !== undefined) return { reportUrl, reportId, authoritySpki: readAuthoritySpki(root) };
   if (spki !== undefined)
     return { reportUrl, reportId, authoritySpki: new Uint8Array(Buffer.from(spki, "base64")) };
-  throw new CliError("Fog accounts require a Fog authority key", {
+  throw new UserError("Fog accounts require a Fog authority key", {
     advice: "pass --fog-authority-root or --fog-authority-spki",
   });
 }

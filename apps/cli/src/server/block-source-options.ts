@@ -1,10 +1,10 @@
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import { LedgerError } from "@mobilecoin-ts/ledger";
+import { UserError } from "@mobilecoin-ts/operations";
 import { sleep } from "@mobilecoin-ts/runtime";
 import type { Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
-import { CliError } from "../core/cli-error.ts";
 import { uriOf } from "../options/service-options.ts";
 
 const OPEN_RETRY_MS = 1_000;
@@ -45,7 +45,7 @@ export function addBlockSourceOptions(command: Command): Command {
  * Opens the block source that the options select. Waits for a ledger or watcher database that does not exist yet,
  * because `ledger-sync` and the watcher may start after this server.
  *
- * @throws CliError unless exactly one source is specified; LedgerError or LedgerSyncError if a database exists but
+ * @throws UserError unless exactly one source is specified; LedgerError or LedgerSyncError if a database exists but
  * cannot be opened; the reason of `stop`
  */
 export async function openBlockSource(
@@ -82,7 +82,7 @@ async function openExistingSource(
       ...(watcherFolder === undefined ? {} : { watcherFolder }),
     });
   }
-  throw new CliError(
+  throw new UserError(
     "invalid configuration: specify exactly one block source (a ledger directory or a mobilecoind)",
     {
       advice:

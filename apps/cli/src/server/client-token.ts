@@ -1,6 +1,6 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { UserError } from "@mobilecoin-ts/operations";
 import { authToken } from "@mobilecoin-ts/wire";
-import { CliError } from "../core/cli-error.ts";
 import { printLine, type Terminal } from "../terminal/terminal.ts";
 
 /**
@@ -10,7 +10,7 @@ import { printLine, type Terminal } from "../terminal/terminal.ts";
  */
 export function printClientToken(terminal: Terminal, secret: string, username: string): void {
   if (!/^[0-9a-f]{64}$/i.test(secret)) {
-    throw new CliError("the secret must be 64 hex digits", {
+    throw new UserError("the secret must be 64 hex digits", {
       advice: "generate one with: openssl rand -hex 32",
     });
   }

@@ -60,7 +60,7 @@ export function addOutputCapacityOption(command: Command): Command {
 /**
  * Returns the capacity of a server's output map, or undefined if the operator has turned it off.
  *
- * @throws CliError if the operator has stated neither.
+ * @throws UserError if the operator has stated neither.
  */
 export function readOutputCapacity({ obliviousOutputs }: LedgerOptions): number | undefined {
   return requireOutputCapacity(obliviousOutputs ?? (isOffByVariable() ? "off" : undefined));

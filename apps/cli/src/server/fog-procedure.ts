@@ -1,9 +1,9 @@
 import type { Procedure } from "@mobilecoin-ts/fog-ingest/internal";
+import { UserError } from "@mobilecoin-ts/operations";
 import { createLogger } from "@mobilecoin-ts/service";
 import { readAdminToken } from "@mobilecoin-ts/service/internal";
 import type { ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
-import { CliError } from "../core/cli-error.ts";
 import { interruptible } from "../core/interruptible.ts";
 import { uriOf } from "../options/service-options.ts";
 import { parseSeconds } from "../options/shared-options.ts";
@@ -36,7 +36,7 @@ export function uriListOption(flags: string, kind: ServiceKind, description: str
   );
 }
 
-/** Runs a Fog procedure that Ctrl-C can stop, and prints its steps. @throws CliError; RecoveryError */
+/** Runs a Fog procedure that Ctrl-C can stop, and prints its steps. @throws UserError; RecoveryError */
 export function runProcedure(
   terminal: Terminal,
   options: ProcedureOptions,
@@ -59,7 +59,7 @@ export function runProcedure(
       });
     } catch (error) {
       signal.throwIfAborted();
-      if (error instanceof ProcedureError) throw new CliError(error.message, { advice: error.advice });
+      if (error instanceof ProcedureError) throw new UserError(error.message, { advice: error.advice });
       throw error;
     }
   });

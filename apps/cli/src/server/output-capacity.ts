@@ -1,6 +1,6 @@
 import { MAX_OUTPUT_CAPACITY } from "@mobilecoin-ts/fog-ledger/internal/output-map";
+import { UserError } from "@mobilecoin-ts/operations";
 import { InvalidArgumentError } from "commander";
-import { CliError } from "../core/cli-error.ts";
 
 /** The value of `--oblivious-outputs`. It has no default, because a map may exhaust memory and `off` reveals ring members. */
 export type OutputCapacity = number | "off";
@@ -11,10 +11,10 @@ export function parseOutputCapacity(text: string): OutputCapacity {
   throw new InvalidArgumentError(`Expected off, or a whole number from 1 to ${MAX_OUTPUT_CAPACITY}.`);
 }
 
-/** Returns the stated capacity, or undefined for `off`. @throws CliError if the operator has stated neither. */
+/** Returns the stated capacity, or undefined for `off`. @throws UserError if the operator has stated neither. */
 export function requireOutputCapacity(stated: OutputCapacity | undefined): number | undefined {
   if (stated !== undefined) return stated === "off" ? undefined : stated;
-  throw new CliError(
+  throw new UserError(
     "Fog ledger needs --oblivious-outputs, which decides whether its host sees ring members",
     {
       advice:

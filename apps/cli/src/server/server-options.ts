@@ -1,4 +1,5 @@
 import { hexToBytes } from "@mobilecoin-ts/crypto";
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   type Authenticator,
   anonymousAuthenticator,
@@ -14,7 +15,6 @@ import {
 } from "@mobilecoin-ts/service";
 import type { ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import { CliError } from "../core/cli-error.ts";
 import { logOption } from "../options/environment.ts";
 import { required, uriOf } from "../options/service-options.ts";
 import { parseWholeNumber } from "../options/shared-options.ts";
@@ -134,16 +134,16 @@ export function addTokenOptions(command: Command): Command {
     );
 }
 
-/** Returns the client token secret, or undefined if tokens are not required. @throws CliError if it is invalid */
+/** Returns the client token secret, or undefined if tokens are not required. @throws UserError if it is invalid */
 export function tokenSecretOf({ clientAuthTokenSecret: text }: TokenOptions): Uint8Array | undefined {
   if (text === undefined) return undefined;
   if (/^[0-9a-fA-F]{64}$/.test(text.trim())) return hexToBytes(text.trim());
-  throw new CliError("the client token secret must be 64 hex digits", {
+  throw new UserError("the client token secret must be 64 hex digits", {
     advice: "generate one with: openssl rand -hex 32",
   });
 }
 
-/** Returns the client authenticator that the token options select. @throws CliError if the secret is invalid */
+/** Returns the client authenticator that the token options select. @throws UserError if the secret is invalid */
 export function authenticatorOf(options: TokenOptions): Authenticator {
   const secret = tokenSecretOf(options);
   if (secret === undefined) return anonymousAuthenticator;

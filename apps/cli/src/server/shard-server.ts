@@ -7,6 +7,7 @@ import {
   type ShardServer,
   type ShardServerOptions,
 } from "@mobilecoin-ts/fog-shards";
+import { type EnclaveOptions, enclaveSite } from "@mobilecoin-ts/operations/enclaves";
 import { type ClientCredentials, tokenCredentials } from "@mobilecoin-ts/service";
 import type { ServiceKind } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
@@ -14,7 +15,6 @@ import { required } from "../options/service-options.ts";
 import { parseWholeNumber } from "../options/shared-options.ts";
 import { printLine, type Terminal } from "../terminal/terminal.ts";
 import { addEnclaveOptions } from "./enclave-options.ts";
-import { type EnclaveOptions, enclaveSite } from "./enclave-site.ts";
 import {
   type AdminRoutes,
   addServerOptions,

@@ -1,5 +1,5 @@
+import { REFERENCE_ROOT } from "@mobilecoin-ts/operations/defaults";
 import { type Command, Option } from "commander";
-import { REFERENCE_ROOT } from "./simulation.ts";
 
 /** @param note A remark to append to the description of both options. */
 export function addSimulationOptions(command: Command, note = ""): Command {

@@ -1,6 +1,6 @@
 import type { Interface } from "node:readline";
 import { ReadStream } from "node:tty";
-import { CliError } from "../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import { INTERRUPTED } from "../core/interruptible.ts";
 import { openLineReader } from "./line-reader.ts";
 import type { Terminal } from "./terminal.ts";
@@ -16,7 +16,7 @@ export function isInteractive({ err, input = process.stdin }: Terminal): boolean
 /**
  * Asks a question on standard error and returns true if the answer is "y" or "yes". Returns false if `signal` aborts.
  *
- * @throws CliError with exit status 130 on Ctrl-C
+ * @throws UserError with exit status 130 on Ctrl-C
  */
 export async function confirm(terminal: Terminal, question: string, signal?: AbortSignal): Promise<boolean> {
   return /^y(?:es)?$/i.test(await ask(terminal, `${question} [y/N] `, signal));
@@ -50,7 +50,7 @@ function waitForTypedKeys(finish: (result: true) => void): void {
 /**
  * Reads until `start` reports a result, and closes the reader. Returns undefined if the reader closes first.
  *
- * @throws CliError on Ctrl-C
+ * @throws UserError on Ctrl-C
  */
 function readUntil<Result>(
   lines: Interface,
@@ -64,7 +64,7 @@ function readUntil<Result>(
     };
     lines.once("close", onUnanswered);
     lines.once("SIGINT", () => {
-      reject(new CliError("stopped", { advice: "nothing was changed", exitCode: INTERRUPTED }));
+      reject(new UserError("stopped", { advice: "nothing was changed", exitCode: INTERRUPTED }));
       lines.close();
     });
     start((result) => {

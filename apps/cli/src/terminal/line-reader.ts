@@ -1,7 +1,7 @@
 import { createInterface, type Interface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 import { ReadStream } from "node:tty";
-import { CliError } from "../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import { getRawStream } from "./escape-controls.ts";
 import { isInBackground, waitForForeground } from "./foreground.ts";
 
@@ -22,12 +22,12 @@ const busyInputs = new WeakSet<Readable>();
 /**
  * Returns a line reader that keeps working after Ctrl-Z and `fg`. Every prompt uses it.
  *
- * @throws CliError if another prompt is reading the input
+ * @throws UserError if another prompt is reading the input
  */
 export function openLineReader(options: LineReaderOptions): Interface {
   const { input, output, signal } = options;
   if (busyInputs.has(input)) {
-    throw new CliError("this command needs to ask for input, but another prompt is using the terminal", {
+    throw new UserError("this command needs to ask for input, but another prompt is using the terminal", {
       advice: "run the command in another terminal",
     });
   }

@@ -12,7 +12,7 @@ const ROW_PAUSE_MS = 500;
  * Reads a recovery phrase or a key file from standard input. One in ten 24-word phrases starts with a valid shorter
  * phrase, so on a terminal the user must confirm a shorter phrase after seeing its word count.
  *
- * @throws CliError on Ctrl-C; DocumentError if the input is not valid text
+ * @throws UserError on Ctrl-C; DocumentError if the input is not valid text
  */
 export function readPhraseOrKeyFile(terminal: Terminal, label = "Recovery phrase"): Promise<string> {
   const question = `${label} (not shown as you type): `;

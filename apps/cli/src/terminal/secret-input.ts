@@ -1,7 +1,7 @@
 import { once } from "node:events";
 import type { Readable, Writable } from "node:stream";
 import { decodeText } from "@mobilecoin-ts/documents";
-import { CliError } from "../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import { openLineReader } from "./line-reader.ts";
 import type { Terminal } from "./terminal.ts";
 
@@ -27,7 +27,7 @@ interface SecretPrompt {
  * Reads a secret from standard input. On a terminal, prompts for the secret without echoing it. A file or pipe is read
  * to the end, no matter how long that takes.
  *
- * @throws CliError on Ctrl-C; DocumentError if the input is not valid text
+ * @throws UserError on Ctrl-C; DocumentError if the input is not valid text
  */
 export function readSecret(prompt: SecretPrompt, { err, input = process.stdin }: Terminal): Promise<string> {
   return input.isTTY === true ? readHiddenInput(prompt, input, err) : readToEnd(input);
@@ -105,7 +105,7 @@ async function readHiddenInput(
     // Ctrl-D closed the reader before the user saw the follow-up question.
     if (input.readable) return readHiddenInput({ ...prompt, question: followUp }, input, err, text);
   }
-  throw new CliError("stopped", { advice: "nothing was changed", exitCode: INTERRUPTED });
+  throw new UserError("stopped", { advice: "nothing was changed", exitCode: INTERRUPTED });
 }
 
 /** Prompts for one line without echoing it. */
@@ -113,11 +113,11 @@ export async function promptSecret(question: string, terminal: Terminal): Promis
   return withoutLineEnd(await readSecret({ question }, terminal));
 }
 
-/** Prompts for a new passphrase twice. @throws CliError if the entries differ. */
+/** Prompts for a new passphrase twice. @throws UserError if the entries differ. */
 export async function promptWithConfirmation(question: string, terminal: Terminal): Promise<string> {
   const passphrase = await promptSecret(question, terminal);
   if ((await promptSecret("Repeat the passphrase: ", terminal)) === passphrase) return passphrase;
-  throw new CliError("the two passphrases differ", { advice: "nothing was changed; run the command again" });
+  throw new UserError("the two passphrases differ", { advice: "nothing was changed; run the command again" });
 }
 
 export function withoutLineEnd(text: string): string {

@@ -1,4 +1,4 @@
-import { CliError } from "../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 
 /**
  * Removes the characters that editors, shells and secret stores add around a passphrase: a BOM, blank lines, the final
@@ -15,13 +15,13 @@ export function normalizePassphrase(text: string): string {
  * the value is unset or empty.
  *
  * @param name The variable or option, for error messages.
- * @throws CliError if the key cannot be sent in an HTTP header.
+ * @throws UserError if the key cannot be sent in an HTTP header.
  */
 export function normalizeApiKey(text: string | undefined, name: string): string | undefined {
   if (text === undefined || text === "") return undefined;
   const key = text.trim();
   if (key !== "" && !/\p{Cc}/u.test(key)) return key;
-  throw new CliError(`${name} ${key === "" ? "is blank" : "contains a line break or a control character"}`, {
+  throw new UserError(`${name} ${key === "" ? "is blank" : "contains a line break or a control character"}`, {
     advice: "set it to one line of text, or unset it",
   });
 }

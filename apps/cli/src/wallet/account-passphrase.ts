@@ -1,13 +1,13 @@
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { CommandContext } from "../context/command-context.ts";
-import { CliError } from "../core/cli-error.ts";
 import { promptSecret, promptWithConfirmation } from "../terminal/secret-input.ts";
 import { normalizePassphrase } from "../terminal/secret-text.ts";
 
 /**
  * Reads an account's passphrase from a file, the environment or the terminal.
  *
- * @throws CliError if the passphrase is missing or empty.
+ * @throws UserError if the passphrase is missing or empty.
  */
 export function readAccountPassphrase(
   context: CommandContext,
@@ -26,7 +26,7 @@ export function readAccountPassphrase(
   });
 }
 
-/** Reads the passphrase that replaces an account's current one. @throws CliError if it is missing or empty. */
+/** Reads the passphrase that replaces an account's current one. @throws UserError if it is missing or empty. */
 export function readNewAccountPassphrase(
   context: CommandContext,
   file: string | undefined,
@@ -58,7 +58,7 @@ async function readPassphrase(
     text = await prompt();
   const passphrase = normalizePassphrase(text ?? "");
   if (passphrase !== "") return passphrase;
-  throw new CliError(`the account "${account}" needs a passphrase that is not empty`, {
+  throw new UserError(`the account "${account}" needs a passphrase that is not empty`, {
     advice: `enter one on a terminal, pass ${option}, or set ${variable}; nothing was changed`,
   });
 }

@@ -20,9 +20,9 @@ import {
   devnetFogAccountName,
 } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
 import { FileLock, pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import { z } from "zod";
-import { CliError } from "../core/cli-error.ts";
 import {
   type DeviceAccount,
   formatDeviceAccount,
@@ -130,7 +130,7 @@ export class AccountStore {
   /**
    * Opens an account by name, and reads its passphrase if it is encrypted.
    *
-   * @throws CliError if the account does not exist, its key file cannot be read, or the passphrase is wrong.
+   * @throws UserError if the account does not exist, its key file cannot be read, or the passphrase is wrong.
    */
   async open(name: string): Promise<NamedAccount> {
     const stored = this.#decrypted.get(name) ?? this.#read(name);
@@ -162,21 +162,22 @@ export class AccountStore {
    * Returns an account's address without reading a passphrase. Never pay this address, because only `open`
    * authenticates an encrypted file.
    *
-   * @throws CliError if the account cannot be read.
+   * @throws UserError if the account cannot be read.
    */
   describe(name: string): ListedAccount {
     const stored = this.#decrypted.get(name) ?? this.#read(name);
     if ("key" in stored) return { name, address: stored.key.defaultSubaddress, key: stored.key };
     const address = addressOfPrintable(stored.address);
-    if (address === undefined) throw new CliError(`the key file of account "${name}" has an invalid address`);
+    if (address === undefined)
+      throw new UserError(`the key file of account "${name}" has an invalid address`);
     return { name, address, key: undefined };
   }
 
-  /** Checks that an account can send and receive on this network. @throws CliError if it was added for another one. */
+  /** Checks that an account can send and receive on this network. @throws UserError if it was added for another one. */
   requireOnNetwork(name: string): void {
     const chainId = this.#readNetwork(name)?.chainId ?? this.#options.chainId;
     if (chainId === this.#options.chainId) return;
-    throw new CliError(
+    throw new UserError(
       `the account "${name}" belongs to the network with chain id "${chainId}", but this command uses "${this.#options.chainId}"`,
       {
         advice: "select the account's network with --network",
@@ -216,7 +217,7 @@ export class AccountStore {
     try {
       return accountNetwork.parse(JSON.parse(readTextFile(path)));
     } catch (cause) {
-      throw new CliError(`cannot load ${path}`, {
+      throw new UserError(`cannot load ${path}`, {
         cause,
         advice: "restore or delete the file; it contains no keys",
       });
@@ -231,19 +232,19 @@ export class AccountStore {
     return "kind" in stored ? { name, key: accountKeyOfKeyFile(stored) } : { name, ...stored };
   }
 
-  /** Returns the path of an account's key file. @throws CliError if the account does not exist or has no file. */
+  /** Returns the path of an account's key file. @throws UserError if the account does not exist or has no file. */
   requireKeyFile(name: string): string {
     const path = this.#files().get(name);
     if (path !== undefined) return path;
     if (this.#funded().has(name)) {
-      throw new CliError(`"${name}" is a funded devnet account, which has no key file`, {
+      throw new UserError(`"${name}" is a funded devnet account, which has no key file`, {
         advice: `its recovery phrase is public, and is shown by: mobilecoin account list${this.#options.suggestedFlags}`,
       });
     }
     const createHint = NAME.test(name)
       ? `. Create it with: mobilecoin account new ${name}${this.#options.suggestedFlags}`
       : "";
-    throw new CliError(`there is no account "${name}"`, {
+    throw new UserError(`there is no account "${name}"`, {
       advice: `available accounts: ${this.names().join(", ") || "none"}${createHint}`,
     });
   }
@@ -256,7 +257,7 @@ export class AccountStore {
       if (path.toLowerCase().endsWith(ENCRYPTED_SUFFIX)) return parseEncryptedKeyFile(text);
       return parseKeyFile(text);
     } catch (cause) {
-      throw new CliError(`cannot load the key file of account "${name}" (${path})`, { cause });
+      throw new UserError(`cannot load the key file of account "${name}" (${path})`, { cause });
     }
   }
 
@@ -272,7 +273,7 @@ export class AccountStore {
     });
   }
 
-  /** Saves a new account. Never overwrites an existing account. @throws CliError if the name is invalid or in use. */
+  /** Saves a new account. Never overwrites an existing account. @throws UserError if the name is invalid or in use. */
   async add(
     name: string,
     keyFile: KeyFile,
@@ -288,7 +289,7 @@ export class AccountStore {
     return { name, key };
   }
 
-  /** Saves the view keys of an account on a Ledger device. @throws CliError if the name is invalid or in use. */
+  /** Saves the view keys of an account on a Ledger device. @throws UserError if the name is invalid or in use. */
   addDevice(name: string, account: DeviceAccount, firstBlock?: bigint): NamedAccount {
     this.#write(name, DEVICE_SUFFIX, formatDeviceAccount(account), { firstBlock });
     return { name, ...account };
@@ -307,7 +308,7 @@ export class AccountStore {
       if (writeFileAtomicallySync(path, text, { secret: true, exclusive: true })) return;
     } catch (cause) {
       if (existsSync(networkPath) && !this.#files().has(name)) rmSync(networkPath, { force: true });
-      throw new CliError(`cannot save the account to ${path}`, {
+      throw new UserError(`cannot save the account to ${path}`, {
         cause,
         advice: "check that you can write to the directory; nothing was changed",
       });
@@ -319,22 +320,25 @@ export class AccountStore {
    * Replaces an account's key file with one that is encrypted with `passphrase`. After a failure or a kill, either the
    * old file or the new one is in effect. The caller must hold `lockForChange`.
    *
-   * @throws CliError if the file cannot be written.
+   * @throws UserError if the file cannot be written.
    */
   encrypt(name: string, keyFile: KeyFile, passphrase: string): void {
     const current = this.requireKeyFile(name);
     const isEncrypted = current.toLowerCase().endsWith(ENCRYPTED_SUFFIX);
     if (!isEncrypted && lstatSync(current).isSymbolicLink()) {
-      throw new CliError(`cannot encrypt ${current}, because the file that it links to would stay readable`, {
-        advice: "replace the link with the file itself; nothing was changed",
-      });
+      throw new UserError(
+        `cannot encrypt ${current}, because the file that it links to would stay readable`,
+        {
+          advice: "replace the link with the file itself; nothing was changed",
+        },
+      );
     }
     const path = isEncrypted ? realpathSync(current) : join(this.#directory, name + ENCRYPTED_SUFFIX);
     try {
       writeFileAtomicallySync(path, encryptKeyFile(keyFile, passphrase), { secret: true });
       if (!isEncrypted) rmSync(current);
     } catch (cause) {
-      throw new CliError(`cannot save the account to ${path}`, {
+      throw new UserError(`cannot save the account to ${path}`, {
         cause,
         advice:
           "check that you can write to the directory, and keep both passphrases until this command succeeds",
@@ -356,7 +360,7 @@ export class AccountStore {
    * Keeps other commands from removing or changing an account until the result is disposed of. Any number of commands
    * can use an account concurrently.
    *
-   * @throws CliError if another command is removing or changing the account.
+   * @throws UserError if another command is removing or changing the account.
    */
   lockForUse(name: string): Disposable {
     using cleanup = new DisposableStack();
@@ -369,7 +373,7 @@ export class AccountStore {
       return cleanup.move();
     }
     if (isShared) return cleanup.move();
-    throw new CliError(`another command is changing or removing the account "${name}"`, {
+    throw new UserError(`another command is changing or removing the account "${name}"`, {
       advice: "wait for that command to finish, then retry",
     });
   }
@@ -377,7 +381,7 @@ export class AccountStore {
   /**
    * Keeps other commands from using an account until the result is disposed of.
    *
-   * @throws CliError if the account has no key file or is in use, or its directory is read-only.
+   * @throws UserError if the account has no key file or is in use, or its directory is read-only.
    */
   lockForChange(name: string): Disposable {
     this.requireKeyFile(name);
@@ -392,13 +396,13 @@ export class AccountStore {
     try {
       isTaken = cleanup.adopt(new FileLock(path), (lock) => lock.close()).take();
     } catch (cause) {
-      throw new CliError(`cannot lock ${path}`, {
+      throw new UserError(`cannot lock ${path}`, {
         cause,
         advice: "check that you can write to the directory; nothing was changed",
       });
     }
     if (!isTaken) {
-      throw new CliError(`the account "${name}" is in use by another command`, {
+      throw new UserError(`the account "${name}" is in use by another command`, {
         advice: "wait for that command to finish, or stop it; nothing was changed",
       });
     }
@@ -410,10 +414,10 @@ export class AccountStore {
     return join(this.#directory, `${name}.lock`);
   }
 
-  /** Checks a name for a new account. @throws CliError if the name is invalid or in use. */
+  /** Checks a name for a new account. @throws UserError if the name is invalid or in use. */
   requireFree(name: string): void {
     if (!NAME.test(name)) {
-      throw new CliError(`"${name}" is not a valid account name`, {
+      throw new UserError(`"${name}" is not a valid account name`, {
         advice: "use up to 32 letters, digits, - and _, starting with a letter or digit",
       });
     }
@@ -442,8 +446,8 @@ export class AccountStore {
   }
 }
 
-function createNameInUseError(name: string): CliError {
-  return new CliError(`the account "${name}" already exists`, {
+function createNameInUseError(name: string): UserError {
+  return new UserError(`the account "${name}" already exists`, {
     advice: "choose another name; nothing was changed",
   });
 }

@@ -1,16 +1,16 @@
-import { CliError } from "../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import { isInteractive } from "../terminal/confirm.ts";
 import type { WalletScope } from "./wallet-scope.ts";
 
 /**
  * Returns true if the command may pay without asking, and false if it has to ask.
  *
- * @throws CliError if the command has to ask, but has no terminal to ask on.
+ * @throws UserError if the command has to ask, but has no terminal to ask on.
  */
 export function checkConfirmation(scope: WalletScope, { yes }: { readonly yes?: boolean }): boolean {
   if (yes === true || scope.isDevnet) return true;
   if (scope.running === undefined && isInteractive(scope.terminal)) return false;
-  throw new CliError("a payment outside a devnet needs confirmation", {
+  throw new UserError("a payment outside a devnet needs confirmation", {
     advice: "run the command in its own terminal, or add --yes; this command sent nothing",
     exitCode: 2,
   });

@@ -8,8 +8,8 @@ import {
 } from "@mobilecoin-ts/account";
 import { aesGcm, bytesToHex, hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { systemRandom } from "@mobilecoin-ts/curve";
+import { UserError } from "@mobilecoin-ts/operations";
 import { z } from "zod";
-import { CliError } from "../core/cli-error.ts";
 
 /** The scrypt parameters of format version 1. Each passphrase guess needs 128 MiB of memory. */
 const SCRYPT = { N: 2 ** 17, r: 8, p: 1, maxmem: 2 ** 28 };
@@ -61,7 +61,7 @@ export function parseEncryptedKeyFile(text: string): EncryptedKeyFile {
   return data;
 }
 
-/** Decrypts a key file. @throws CliError if the passphrase is wrong or the file was modified. */
+/** Decrypts a key file. @throws UserError if the passphrase is wrong or the file was modified. */
 export function decryptKeyFile(
   { address, salt, nonce, ciphertext }: EncryptedKeyFile,
   passphrase: string,
@@ -71,7 +71,7 @@ export function decryptKeyFile(
   try {
     plaintext = aesGcm.decrypt(key, hexToBytes(nonce), utf8(address), hexToBytes(ciphertext));
   } catch {
-    throw new CliError("wrong passphrase, or the key file was modified", {
+    throw new UserError("wrong passphrase, or the key file was modified", {
       advice: "check the passphrase, or import the recovery phrase under another name",
     });
   }

@@ -1,4 +1,6 @@
 /** Adds a payment's outcome to the errors of a command, whichever step has failed. */
+
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   type OpenWallet,
   type Payment,
@@ -7,14 +9,13 @@ import {
   SdkError,
 } from "@mobilecoin-ts/sdk";
 import { readKeyRejection } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../core/cli-error.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import { formatCancelCommand, idempotencyKeyFlag } from "./suggested-flags.ts";
 
 export const MAY_COMPLETE = "the payment may still complete, so do not pay it under another key";
 
 /** The rejection of a command without a key. It must not name the command's own key, with which a retry would pay again. */
-export class RepeatError extends CliError {
+export class RepeatError extends UserError {
   /** The key of the payment that the command would repeat, if this store has it. */
   readonly earlierPaymentId: string | undefined;
 
@@ -32,7 +33,7 @@ export class RepeatError extends CliError {
 
 /** Returns the outcome that the SDK reported as the cause of a command's error, if it did. */
 export function findReportedOutcome(error: unknown, key: string): PaymentOutcome | undefined {
-  const { outcome, idempotencyKey } = readOutcome(error instanceof CliError ? error.cause : error);
+  const { outcome, idempotencyKey } = readOutcome(error instanceof UserError ? error.cause : error);
   return idempotencyKey === key ? outcome : undefined;
 }
 
@@ -47,7 +48,7 @@ export function isCancelRequested(error: unknown): boolean {
 
 /** Returns whether a stop ended a command, or would reject its repetition, so that no error may advise one. */
 export async function isEndedByCancel(error: unknown, wallet: OpenWallet, key: string): Promise<boolean> {
-  if (isCancelRequested(error instanceof CliError ? error.cause : error)) return true;
+  if (isCancelRequested(error instanceof UserError ? error.cause : error)) return true;
   // If the store cannot be read, the command reports its own error with an unknown outcome.
   return wallet.payment(key).then(isStoppedInFlight, () => false);
 }
@@ -64,15 +65,15 @@ export function explainCancelRequest(
   account: string,
   key: string,
   options: WalletOptions,
-): CliError {
+): UserError {
   const advice = {
     paid: "the stop came too late, and the recipient was paid",
     unpaid: "the recipient was not paid; repeating this command would make the payment after all",
     unknown: `${MAY_COMPLETE}; to finish cancelling it, run: ${formatCancelCommand(account, key, options)}`,
   }[outcome];
-  return new CliError(`the payment with the idempotency key "${key}" was stopped by "mobilecoin cancel"`, {
+  return new UserError(`the payment with the idempotency key "${key}" was stopped by "mobilecoin cancel"`, {
     advice,
-    exitCode: error instanceof CliError ? error.exitCode : 1,
+    exitCode: error instanceof UserError ? error.exitCode : 1,
   });
 }
 
@@ -90,12 +91,12 @@ export function warnOfEarlierPayment(
   account: string,
   key: string,
   options: WalletOptions,
-): CliError {
-  const failure = error instanceof CliError ? error : new CliError("the command failed", { cause: error });
+): UserError {
+  const failure = error instanceof UserError ? error : new UserError("the command failed", { cause: error });
   const { message, cause, advice, exitCode } = failure;
   if (advice?.includes(idempotencyKeyFlag(key))) return failure;
   const warning =
     "an earlier payment with this key may still complete, so do not pay it under another key; " +
     `repeat its original command, or stop it with: ${formatCancelCommand(account, key, options)}`;
-  return new CliError(message, { cause, exitCode, advice: advice ? `${advice}; ${warning}` : warning });
+  return new UserError(message, { cause, exitCode, advice: advice ? `${advice}; ${warning}` : warning });
 }

@@ -1,5 +1,5 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { abortable } from "@mobilecoin-ts/runtime";
-import { CliError } from "../core/cli-error.ts";
 import { type Terminal, writeAndWait } from "../terminal/terminal.ts";
 
 /** The instructions for resuming a command that moves funds. */
@@ -13,7 +13,7 @@ export interface ResumeNote {
  * Prints how to resume a command, and waits until the line has left the process. Call it before the first submission,
  * because a command cannot report anything once it is killed, or once Ctrl-C has stopped the reader of its pipe.
  *
- * @throws CliError if a required note cannot be written. Throws the signal's reason if it aborts.
+ * @throws UserError if a required note cannot be written. Throws the signal's reason if it aborts.
  */
 export async function printResumeNote(
   { err }: Terminal,
@@ -23,7 +23,7 @@ export async function printResumeNote(
   const written = writeAndWait(err, `note: if this command is interrupted, ${note.advice}\n`).catch(() => {
     // Any other command is safe to repeat unchanged.
     if (note.isRequired)
-      throw new CliError("cannot write to standard error", { advice: "this command sent nothing" });
+      throw new UserError("cannot write to standard error", { advice: "this command sent nothing" });
   });
   await abortable(written, signal);
 }

@@ -1,15 +1,15 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { type PlanScanOptions, planScan, type ScanPlan } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
-import { CliError } from "../core/cli-error.ts";
 
-/** Returns the range and estimated size of a scan. @throws CliError if `since` is invalid. */
+/** Returns the range and estimated size of a scan. @throws UserError if `since` is invalid. */
 export async function resolveScan(options: PlanScanOptions): Promise<ScanPlan> {
   return await planScan({
     ...options,
     connect: { fallbackTransport: grpcTransport },
   }).catch((error: unknown) => {
     throw error instanceof RangeError
-      ? new CliError(error.message, { advice: "correct --since", exitCode: 2 })
+      ? new UserError(error.message, { advice: "correct --since", exitCode: 2 })
       : error;
   });
 }

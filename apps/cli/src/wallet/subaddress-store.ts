@@ -2,8 +2,8 @@ import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { DEFAULT_SUBADDRESS, FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
 import { pathExists, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
-import { CliError } from "../core/cli-error.ts";
 
 /** A subaddress that the user has created, with its optional name. */
 export interface StoredSubaddress {
@@ -47,7 +47,7 @@ export class SubaddressStore {
    * Creates the first unused subaddress after the default one. Indices are assigned sequentially, so that
    * `STANDARD_SUBADDRESSES` covers as many of them as possible.
    *
-   * @throws CliError if the name is invalid or in use
+   * @throws UserError if the name is invalid or in use
    */
   makeNext(name: string | undefined): StoredSubaddress {
     this.#requireFree(name);
@@ -65,13 +65,13 @@ export class SubaddressStore {
   /**
    * Returns the index of a subaddress that is specified by name or number.
    *
-   * @throws CliError if the name is unknown or the index is reserved
+   * @throws UserError if the name is unknown or the index is reserved
    */
   find(text: string): bigint {
     if (/^\d+$/.test(text)) {
       const index = BigInt(text);
       if (index < FIRST_RESERVED_SUBADDRESS) return index;
-      throw new CliError(`${text} is not a subaddress that can receive payments`, {
+      throw new UserError(`${text} is not a subaddress that can receive payments`, {
         advice: `use an index below ${FIRST_RESERVED_SUBADDRESS}`,
       });
     }
@@ -79,7 +79,7 @@ export class SubaddressStore {
     const found = stored.find(({ name }) => name === text);
     if (found !== undefined) return found.index;
     const names = stored.flatMap(({ name }) => name ?? []);
-    throw new CliError(`there is no subaddress "${text}"`, {
+    throw new UserError(`there is no subaddress "${text}"`, {
       advice: names.length === 0 ? "use its index" : `use its index, or one of: ${names.join(", ")}`,
     });
   }
@@ -87,13 +87,13 @@ export class SubaddressStore {
   #requireFree(name: string | undefined): void {
     if (name === undefined) return;
     if (!NAME.test(name) || name.trim() !== name) {
-      throw new CliError(`"${name}" is not a valid subaddress name`, {
+      throw new UserError(`"${name}" is not a valid subaddress name`, {
         advice: "use up to 64 characters, with no / and at least one non-digit",
       });
     }
     const conflict = this.list().find((stored) => stored.name === name);
     if (conflict === undefined) return;
-    throw new CliError(`subaddress ${conflict.index} is already named "${name}"`, {
+    throw new UserError(`subaddress ${conflict.index} is already named "${name}"`, {
       advice: "choose another name; nothing was changed",
     });
   }
@@ -108,7 +108,7 @@ export class SubaddressStore {
         exclusive: true,
       });
     } catch (cause) {
-      throw new CliError(`cannot save the subaddress to ${path}`, {
+      throw new UserError(`cannot save the subaddress to ${path}`, {
         cause,
         advice: "check that you can write to the directory",
       });

@@ -1,17 +1,17 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { parseTokenAmount, type Token } from "@mobilecoin-ts/sdk";
 import { findUnit, getDefaultUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../core/cli-error.ts";
 
 /**
  * Returns the token that `--token` selects, as the unit for numbers without a symbol.
  *
- * @throws CliError if the network does not list the symbol.
+ * @throws UserError if the network does not list the symbol.
  */
 export function resolveToken(option: bigint | string | undefined, network: TokenSource): Token | undefined {
   if (option === undefined) return undefined;
   const unit = typeof option === "bigint" ? getDefaultUnit(option) : findUnit(option, network);
   if (unit !== undefined) return unit;
-  throw new CliError(`unknown token "${option}"`, {
+  throw new UserError(`unknown token "${option}"`, {
     advice:
       "pass MOB, eUSD, a symbol that the network lists, or a token id to --token; this command sent nothing",
     exitCode: 2,

@@ -9,6 +9,7 @@ import {
   readFogTrust,
   readNetworkPlan,
 } from "@mobilecoin-ts/devnet/access";
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   connectNetwork,
   type FogAccess,
@@ -26,7 +27,6 @@ import {
 import { type ClientCredentials, grpcTransport } from "@mobilecoin-ts/service/client";
 import { deviceMemoMac, signerAccountId, syncTxos } from "@mobilecoin-ts/transaction/offline";
 import { basicAuthorization } from "@mobilecoin-ts/wire";
-import { CliError } from "../core/cli-error.ts";
 import { fogUrisOf, withFogUris } from "../network/fog-uris.ts";
 import { isDownloaded } from "../network/named-network.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
@@ -58,7 +58,7 @@ interface AccessRequest extends CommandPermissions {
   readonly signal: AbortSignal;
 }
 
-/** Connects an account to the command's network. @throws CliError if the network cannot find the account's payments. */
+/** Connects an account to the command's network. @throws UserError if the network cannot find the account's payments. */
 export async function openAccess(request: AccessRequest): Promise<WalletAccess> {
   const { scope, account, options, cleanup, signal } = request;
   if (scope.network === undefined) return openDevnetFiles(request);
@@ -106,7 +106,7 @@ function reportFogProblem({ terminal }: WalletScope) {
 async function openDevnetFiles(request: AccessRequest): Promise<WalletAccess> {
   const { scope, account, options, cleanup } = request;
   if (options.proxy !== undefined) {
-    throw new CliError("a proxy needs a network to connect to", {
+    throw new UserError("a proxy needs a network to connect to", {
       advice: "add --network, or remove --proxy and MC_PROXY to use the data directory's devnet",
       exitCode: 2,
     });
@@ -151,14 +151,14 @@ async function fetchFogCredentials(request: AccessRequest): Promise<ClientCreden
 function connectFog(network: Network, request: AccessRequest): FogAccess {
   const { scope, account, options, canSubmit, cleanup } = request;
   if (network.fogLedger.length === 0) {
-    throw new CliError(`the network ${network.name} has no Fog ledger server to read from`, {
+    throw new UserError(`the network ${network.name} has no Fog ledger server to read from`, {
       advice: "sync a ledger with mobilecoin ledger-sync, and pass it with --ledger-db",
     });
   }
   const fog = findFog(request);
   // A view-only wallet would send the change to an address without Fog, where a later sync through Fog would miss it.
   if (canSubmit && fog === undefined && account.key instanceof AccountKey && account.key.fog?.reportUrl) {
-    throw new CliError("a Fog account needs a local ledger to send with --no-fog", {
+    throw new UserError("a Fog account needs a local ledger to send with --no-fog", {
       advice: "omit --no-fog, or add --ledger-db; this command sent nothing",
     });
   }
@@ -169,7 +169,7 @@ function connectFog(network: Network, request: AccessRequest): FogAccess {
     options.fogView === undefined &&
     !equalBytes(fog.authoritySpki, network.fog.authoritySpki)
   ) {
-    throw new CliError(
+    throw new UserError(
       `the account "${account.name}" uses the Fog operator at ${fog.reportUrl}, but the network ${network.name} lists another one`,
       {
         advice: "pass that operator's view server with --fog-view, or scan the ledger with --no-fog",

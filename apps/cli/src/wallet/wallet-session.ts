@@ -1,5 +1,6 @@
 import { Code, ConnectError } from "@connectrpc/connect";
 import { AccountKey, type PublicAddress } from "@mobilecoin-ts/account";
+import { UserError } from "@mobilecoin-ts/operations";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import {
   type FogAccess,
@@ -16,7 +17,6 @@ import {
 import { fileStore } from "@mobilecoin-ts/sdk/files";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { readStoredOutcome } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../core/cli-error.ts";
 import { INTERRUPTED, interruptible } from "../core/interruptible.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import { Progress } from "../terminal/progress.ts";
@@ -169,7 +169,7 @@ export async function withWallet<T>(
           ? `the recipient was not paid, but merges or earlier payments may have been submitted, and each costs a fee; to continue, repeat the command with ${idempotencyKeyFlag(key)}`
           : "this command sent nothing";
         return (await readStoredOutcome(wallet, key)) === "unpaid"
-          ? new CliError("stopped", { advice, exitCode: INTERRUPTED })
+          ? new UserError("stopped", { advice, exitCode: INTERRUPTED })
           : error;
       };
       const { since } = options;
@@ -218,7 +218,7 @@ export async function withWallet<T>(
       };
       const session = await open(access).catch((error: unknown) => {
         if (error instanceof SdkError && isReverted(error)) {
-          throw new CliError(error.message, {
+          throw new UserError(error.message, {
             advice: `delete ${storeDirectory}, and run the command again`,
           });
         }

@@ -2,7 +2,7 @@
 import { isOutstanding } from "@mobilecoin-ts/fog-ingest";
 import { PeriodicTask } from "@mobilecoin-ts/service";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
-import { PROBLEMS_FOUND } from "../../../../apps/cli/src/commands/doctor/format-finding.ts";
+import { PROBLEMS_FOUND } from "../../../../apps/cli/src/terminal/format-finding.ts";
 import { eventually } from "../../../testkit/time/wait-until.ts";
 import { NO_LOSS } from "../failover/check-claim.ts";
 import type { Scenario, Site } from "../failover/site.ts";

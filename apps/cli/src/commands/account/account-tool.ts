@@ -3,9 +3,9 @@ import { generateMnemonic, type KeyFile, parseKeyFile, shortAddressHash } from "
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { DEVNET_TEST_PHRASE, devnetAccountName, readFogInfo } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
 import { readViewKeys } from "../../ledger-device/open-device.ts";
 import type { DeviceOptions } from "../../options/device-options.ts";
@@ -98,7 +98,7 @@ export class AccountTool {
     const { network, dataDir, terminal } = this.#scope;
     const networkFog = network === undefined ? readFogInfo(dataDir) : network.fog;
     if (options.deviceFog && networkFog === undefined)
-      throw new CliError("this network has no Fog service", {
+      throw new UserError("this network has no Fog service", {
         advice: "omit --device-fog, or select another network with --network",
       });
     const firstBlock = await this.#planScan(options.since ?? (await this.#askForStart()));
@@ -109,7 +109,7 @@ export class AccountTool {
   async #importKeys(store: AccountStore, name: string, options: ImportOptions): Promise<NamedAccount> {
     const { file, index: accountIndex } = options;
     if (file === undefined && this.#scope.running !== undefined) {
-      throw new CliError("the devnet prompt cannot ask for a recovery phrase", {
+      throw new UserError("the devnet prompt cannot ask for a recovery phrase", {
         advice: `pass --file, or run this in another terminal: mobilecoin account import ${name}${formatAccountFlags({ ...options, dataDir: this.#scope.dataDir })}`,
       });
     }
@@ -119,7 +119,7 @@ export class AccountTool {
     // A key file specifies the account's address, but a recovery phrase does not.
     const keyFile = text.includes("{") ? imported : this.#withFog(imported, options);
     if (keyFile !== imported && options.since !== undefined) {
-      throw new CliError("--since applies only to an account without Fog", {
+      throw new UserError("--since applies only to an account without Fog", {
         advice: "add --no-fog, or omit --since; nothing was changed",
         exitCode: 2,
       });
@@ -289,7 +289,7 @@ function findSubaddress(
 
 function readKeyFile(text: string, accountIndex: number | undefined, file: string | undefined): KeyFile {
   if (text.trim() === "") {
-    throw new CliError(
+    throw new UserError(
       `no recovery phrase found ${file === undefined ? "on standard input" : `in ${file}`}`,
       {
         advice: "type the words, or redirect a file: mobilecoin account import alice < phrase.txt",
@@ -300,7 +300,7 @@ function readKeyFile(text: string, accountIndex: number | undefined, file: strin
     return parseKeyFile(text, { accountIndex });
   } catch (cause) {
     const source = file === undefined ? "the input" : file;
-    throw new CliError(`cannot parse ${source} as a recovery phrase or a key file`, {
+    throw new UserError(`cannot parse ${source} as a recovery phrase or a key file`, {
       cause,
       advice: "nothing was changed",
     });

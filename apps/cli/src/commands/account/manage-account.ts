@@ -1,6 +1,7 @@
 /** Implements the `mobilecoin account` subcommands that reveal, re-encrypt or delete an account's keys. */
+
+import { UserError } from "@mobilecoin-ts/operations";
 import { reasonOf } from "@mobilecoin-ts/runtime";
-import { CliError } from "../../core/cli-error.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { ask, confirm, isInteractive } from "../../terminal/confirm.ts";
@@ -26,7 +27,7 @@ export interface RemoveOptions extends WalletOptions {
   readonly offline?: boolean;
 }
 
-/** Prints an account's recovery phrase. @throws CliError if it has none, or the user does not confirm. */
+/** Prints an account's recovery phrase. @throws UserError if it has none, or the user does not confirm. */
 export async function showPhrase(
   scope: WalletScope,
   name: string,
@@ -35,14 +36,14 @@ export async function showPhrase(
   const { accounts, terminal } = scope;
   accounts.requireKeyFile(name);
   if (!options.reveal && !(canPrompt(scope) && terminal.out.isTTY === true)) {
-    throw new CliError("the recovery phrase is shown only on a terminal, after a confirmation", {
+    throw new UserError("the recovery phrase is shown only on a terminal, after a confirmation", {
       advice: "run this command in a terminal, or add --reveal to print the phrase without a confirmation",
       exitCode: 2,
     });
   }
   const keyFile = await accounts.openKeyFile(name);
   if (keyFile?.kind !== "mnemonic") {
-    throw new CliError(`this computer has no recovery phrase for the account "${name}"`, {
+    throw new UserError(`this computer has no recovery phrase for the account "${name}"`, {
       advice:
         keyFile === undefined
           ? "its keys are on a Ledger device; use the phrase that you wrote down when you set up the device"
@@ -53,7 +54,7 @@ export async function showPhrase(
     "warning: anyone who has the recovery phrase can spend your funds; make sure no one can see your screen\n",
   );
   if (!options.reveal && !(await confirm(terminal, `Show the recovery phrase of "${name}"?`)))
-    throw new CliError("the recovery phrase was not shown");
+    throw new UserError("the recovery phrase was not shown");
   printLine(terminal, keyFile.mnemonic);
   if (keyFile.accountIndex !== 0)
     terminal.err.write(
@@ -63,7 +64,7 @@ export async function showPhrase(
     terminal.err.write("note: this account does not use Fog, so import the phrase with --no-fog\n");
 }
 
-/** Encrypts an account's key file with a new passphrase. @throws CliError if the current one is wrong. */
+/** Encrypts an account's key file with a new passphrase. @throws UserError if the current one is wrong. */
 export async function changePassphrase(
   scope: WalletScope,
   name: string,
@@ -73,7 +74,7 @@ export async function changePassphrase(
   using _lock = accounts.lockForChange(name);
   const keyFile = await accounts.openKeyFile(name);
   if (keyFile === undefined) {
-    throw new CliError(`the account "${name}" has no passphrase, because its keys are on a Ledger device`, {
+    throw new UserError(`the account "${name}" has no passphrase, because its keys are on a Ledger device`, {
       advice: "change the PIN on the device instead",
     });
   }
@@ -84,13 +85,13 @@ export async function changePassphrase(
   );
 }
 
-/** Deletes an account's keys. @throws CliError if the account is in use, or the user does not confirm. */
+/** Deletes an account's keys. @throws UserError if the account is in use, or the user does not confirm. */
 export async function removeAccount(scope: WalletScope, name: string, options: RemoveOptions): Promise<void> {
   const { accounts, terminal } = scope;
   using _lock = accounts.lockForChange(name);
   const isConfirmed = options.yes === true || options.force === true;
   if (!isConfirmed && !canPrompt(scope)) {
-    throw new CliError("removing an account requires a confirmation", {
+    throw new UserError("removing an account requires a confirmation", {
       advice: "run this command in a terminal, or add --yes; nothing was changed",
       exitCode: 2,
     });
@@ -102,9 +103,9 @@ export async function removeAccount(scope: WalletScope, name: string, options: R
       "To use it again, you need its recovery phrase, its Ledger device or a copy of the key file.\n",
   );
   if (!isConfirmed && (await ask(terminal, "Type the account's name to remove it: ")) !== name)
-    throw new CliError("the account was not removed", { advice: "the name that you typed does not match" });
+    throw new UserError("the account was not removed", { advice: "the name that you typed does not match" });
   if (options.yes && !options.force && risks.length > 0) {
-    throw new CliError("the account was not removed, because of the warnings above", {
+    throw new UserError("the account was not removed, because of the warnings above", {
       advice: "resolve them, or add --force to remove it anyway",
     });
   }
@@ -166,7 +167,7 @@ async function describeFunds(scope: WalletScope, name: string, options: RemoveOp
       return risks;
     });
   } catch (error) {
-    if (error instanceof CliError && error.exitCode === INTERRUPTED) throw error;
+    if (error instanceof UserError && error.exitCode === INTERRUPTED) throw error;
     return [`${unchecked}: ${reasonOf(error)}`];
   }
 }

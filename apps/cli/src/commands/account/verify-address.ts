@@ -1,13 +1,13 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { describeDeviceAddress } from "@mobilecoin-ts/sdk/ledger-device";
-import { CliError } from "../../core/cli-error.ts";
 import type { NamedAccount } from "../../wallet/account-store.ts";
 
-/** Returns instructions for comparing an account's main address with its device. @throws CliError if it cannot show it. */
+/** Returns instructions for comparing an account's main address with its device. @throws UserError if it cannot show it. */
 export function explainVerification({ name, key, deviceAccountIndex }: NamedAccount): string {
   if (deviceAccountIndex === undefined)
-    throw new CliError(`the account "${name}" is not on a Ledger device`, { advice: "omit --verify" });
+    throw new UserError(`the account "${name}" is not on a Ledger device`, { advice: "omit --verify" });
   if (deviceAccountIndex !== 0) {
-    throw new CliError(
+    throw new UserError(
       `a Ledger shows only the address of account 0, but "${name}" is account ${deviceAccountIndex}`,
       {
         advice: "import the account on a second computer, and compare the addresses",

@@ -1,7 +1,7 @@
 import { pipeline } from "node:stream/promises";
+import { UserError } from "@mobilecoin-ts/operations";
 import { formatStatement, openStatement, type StatementRange } from "@mobilecoin-ts/sdk/internal";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { findFirstBlock } from "../../wallet/coverage.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
@@ -39,7 +39,7 @@ export async function printStatement(
       signal,
       readComments: async (entries) => entries.map(({ subaddressIndex = -1n }) => names.get(subaddressIndex)),
     }).catch((error: unknown) => {
-      throw error instanceof RangeError ? new CliError(error.message) : error;
+      throw error instanceof RangeError ? new UserError(error.message) : error;
     });
     const text = formatStatement(
       statement,

@@ -1,5 +1,5 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { abortable, type Clock, systemClock } from "@mobilecoin-ts/runtime";
-import { CliError } from "../../core/cli-error.ts";
 import { syncWallet, type WalletSession } from "../../wallet/wallet-session.ts";
 
 /** On a busy network, a healthy Fog service needs a few seconds to serve the latest block. */
@@ -11,7 +11,7 @@ type Session = Pick<WalletSession, "wallet" | "access" | "signal">;
 /**
  * Waits until the wallet has every block that the network has for a statement's period, which ends with `to`.
  *
- * @throws CliError if Fog stays behind. Also throws the same errors as the network's reads.
+ * @throws UserError if Fog stays behind. Also throws the same errors as the network's reads.
  */
 export async function syncPeriod(
   session: Session,
@@ -31,7 +31,7 @@ export async function syncPeriod(
     await syncWallet(wallet, { signal });
     if (wallet.blockCount >= blockCount) return;
   }
-  throw new CliError(
+  throw new UserError(
     `Fog is behind, with ${wallet.blockCount} of the network's ${blockCount} blocks, so the statement could lack payments`,
     { advice: "retry later, or end the statement at an earlier date or block with --to" },
   );

@@ -1,9 +1,9 @@
 import type { AttestationEvidence, EvidenceVerifier, VerifiedEvidence } from "@mobilecoin-ts/attestation";
 import { AttestedConnection } from "@mobilecoin-ts/connection";
 import { grpcEvidenceSource } from "@mobilecoin-ts/ledger-sync";
+import { UserError } from "@mobilecoin-ts/operations";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { SERVICES, type ServiceKind, ServiceUri } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
 
 /** The services that establish sessions through `attest.AttestedApi`. */
@@ -30,14 +30,14 @@ function parseUri(text: string): ServiceUri {
   const scheme = text.slice(0, text.indexOf("://")).replace(/^insecure-/, "");
   const kind = ATTESTED.find((candidate) => SERVICES[candidate].scheme === scheme);
   if (kind === undefined) {
-    throw new CliError(`${text} is not the URI of a service that this command can attest`, {
+    throw new UserError(`${text} is not the URI of a service that this command can attest`, {
       advice: "pass the URI of a consensus node: mc://host:port/ or insecure-mc://host:port/",
     });
   }
   try {
     return new ServiceUri(kind, text);
   } catch (cause) {
-    throw new CliError(`${text} is not a valid node URI`, {
+    throw new UserError(`${text} is not a valid node URI`, {
       cause,
       advice: "expected a URI such as mc://host:443/",
     });

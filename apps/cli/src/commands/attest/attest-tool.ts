@@ -6,8 +6,8 @@ import {
 } from "@mobilecoin-ts/attestation";
 import { readAttestationEvidence } from "@mobilecoin-ts/attestation/files";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
-import { CliError } from "../../core/cli-error.ts";
-import { readIdentities, readRoot } from "../../files/trust-files.ts";
+import { UserError } from "@mobilecoin-ts/operations";
+import { readIdentities, readRoot } from "@mobilecoin-ts/operations/trust";
 import { printJson, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { attestEndpoint, showEndpoint } from "./attest-endpoint.ts";
 import { describeEvidence, describeVerified } from "./describe-evidence.ts";
@@ -56,8 +56,8 @@ async function verifySource(source: string, options: VerifyOptions): Promise<Ver
     const evidence = await evidenceFrom(source);
     return verify(evidence, keyOf(evidence));
   } catch (cause) {
-    if (cause instanceof CliError) throw cause;
-    throw new CliError(`could not verify ${source} as a trusted enclave`, {
+    if (cause instanceof UserError) throw cause;
+    throw new UserError(`could not verify ${source} as a trusted enclave`, {
       cause,
       advice:
         "see the cause above, and check the trusted measurement, advisories, root and verification time",
@@ -75,7 +75,7 @@ function isUri(source: string): boolean {
  */
 function keyOf(evidence: AttestationEvidence): Uint8Array {
   if (evidence.case === "dcapEvidence") return evidence.value.reportData?.key ?? new Uint8Array(0);
-  throw new CliError("a legacy (EPID) report does not include a separate session key", {
+  throw new UserError("a legacy (EPID) report does not include a separate session key", {
     advice: "pass the node's URI instead, because a legacy report can only be verified in a live session",
   });
 }
@@ -101,7 +101,7 @@ async function evidenceFrom(file: string): Promise<AttestationEvidence> {
   try {
     return await readAttestationEvidence(file);
   } catch (cause) {
-    throw new CliError(`cannot read attestation evidence from ${file}`, {
+    throw new UserError(`cannot read attestation evidence from ${file}`, {
       cause,
       advice: "expected a DcapEvidence or VerificationReport message, in binary or hex",
     });
@@ -112,7 +112,7 @@ function identitiesOf(options: VerifyOptions): readonly TrustedIdentity[] {
   const { identities: file, enclave, mrEnclave, hardeningAdvisories = [], configAdvisories = [] } = options;
   if (mrEnclave !== undefined) {
     if (!/^[0-9a-fA-F]{64}$/.test(mrEnclave)) {
-      throw new CliError(`"${mrEnclave}" is not a valid measurement`, {
+      throw new UserError(`"${mrEnclave}" is not a valid measurement`, {
         advice: "MRENCLAVE must be 64 hex digits",
       });
     }
@@ -126,7 +126,7 @@ function identitiesOf(options: VerifyOptions): readonly TrustedIdentity[] {
     ];
   }
   if (file === undefined) {
-    throw new CliError("no trusted enclave identity was specified", {
+    throw new UserError("no trusted enclave identity was specified", {
       advice:
         "pass --identities <file>, or --mr-enclave <hex> along with the advisories that the enclave mitigates",
     });
@@ -137,7 +137,7 @@ function identitiesOf(options: VerifyOptions): readonly TrustedIdentity[] {
 function timeOf(text: string | undefined): Date {
   const time = text === undefined ? new Date() : new Date(text);
   if (Number.isNaN(time.getTime())) {
-    throw new CliError(`"${text}" is not a valid time`, { advice: "use the format 2026-11-21T08:00:00Z" });
+    throw new UserError(`"${text}" is not a valid time`, { advice: "use the format 2026-11-21T08:00:00Z" });
   }
   return time;
 }

@@ -1,3 +1,4 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   formatAmount,
   formatTokenAmount,
@@ -8,7 +9,6 @@ import {
 } from "@mobilecoin-ts/sdk";
 import { readStoredOutcome, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { confirm } from "../../terminal/confirm.ts";
@@ -49,7 +49,7 @@ export async function cancelPayment(context: CommandContext, options: CancelOpti
 
   const beforeSync = async (wallet: OpenWallet, signal: AbortSignal) => {
     stop = await stopPayment(scope, wallet, request, signal);
-    if (stop.action === "declined") throw new CliError("the cancellation was not confirmed");
+    if (stop.action === "declined") throw new UserError("the cancellation was not confirmed");
   };
   const payment = await withWallet(scope, { ...options, account, sending, beforeSync }, async (session) => {
     try {
@@ -110,7 +110,7 @@ function isStored({ action }: StopResult): boolean {
   return action === "stopped" || action === "discarded";
 }
 
-/** Prints the result. @throws CliError unless the payment is cancelled or discarded. */
+/** Prints the result. @throws UserError unless the payment is cancelled or discarded. */
 function reportPayment(
   terminal: Terminal,
   payment: Payment,
@@ -123,13 +123,13 @@ function reportPayment(
   if (options.json)
     printJson(terminal, { idempotencyKey, outcome, isCancelled, isCancelRequested, blockIndex });
   if (outcome === "paid") {
-    throw new CliError(`too late: the payment of ${amount} was made in block ${blockIndex}`, {
+    throw new UserError(`too late: the payment of ${amount} was made in block ${blockIndex}`, {
       advice: "the recipient was paid, and the cancellation cost nothing",
       exitCode: EXIT_CODES.paid,
     });
   }
   if (outcome === "unknown") {
-    throw new CliError(
+    throw new UserError(
       "the payment was discarded without a fee, but the wallet cannot rule out that a copy of its transaction was submitted",
       {
         advice: `${MAY_COMPLETE}; wait until it expires at block ${tombstoneBlock}, or repeat this command to cancel it for a fee`,
@@ -159,12 +159,12 @@ async function sendCancellation(
     await wallet.minimumFee(tokenId),
   );
   const limit = options.maxFee === undefined ? fee : parseTokenAmount(options.maxFee, tokenId, network);
-  if (fee > limit) throw new CliError(`the fee is ${format(fee)}, but --max-fee is ${format(limit)}`);
+  if (fee > limit) throw new UserError(`the fee is ${format(fee)}, but --max-fee is ${format(limit)}`);
   if (outcome === "unpaid")
     terminal.err.write("The payment has failed. A cancellation makes sure that its key can never pay.\n");
   terminal.err.write(`Fee to cancel  ${format(fee)}\n`);
   if (!options.isConfirmed && !(await confirm(terminal, "Pay this fee to cancel the payment?", signal)))
-    throw new CliError("the fee was not confirmed");
+    throw new UserError("the fee was not confirmed");
   // The cancellation may need the change of another pending payment.
   await session.approve();
   terminal.err.write("Waiting for the network. If you press Ctrl-C, the payment stays stopped.\n");
@@ -184,12 +184,12 @@ function findCancellation(wallet: OpenWallet, id: string): Payment | undefined {
 }
 
 function isInterruption(error: unknown): boolean {
-  return error instanceof CliError && error.exitCode === INTERRUPTED;
+  return error instanceof UserError && error.exitCode === INTERRUPTED;
 }
 
-function explainReuse(options: CancelOptions, outcome: Payment["outcome"]): CliError {
+function explainReuse(options: CancelOptions, outcome: Payment["outcome"]): UserError {
   const history = `mobilecoin activity ${options.from}${formatWalletFlags(options)}`;
-  return new CliError(
+  return new UserError(
     "nothing was cancelled, because the ledger already contains another payment with this idempotency key",
     {
       advice: `that payment may have paid the same recipient; before you use a new key, check: ${history}`,
@@ -198,9 +198,9 @@ function explainReuse(options: CancelOptions, outcome: Payment["outcome"]): CliE
   );
 }
 
-function explain(cause: unknown, outcome: Payment["outcome"], stop: StopResult, key: string): CliError {
+function explain(cause: unknown, outcome: Payment["outcome"], stop: StopResult, key: string): UserError {
   if (isStored(stop) && stop.payment === undefined && !isInterruption(cause)) {
-    return new CliError(`this wallet's store has no payment with the idempotency key "${key}"`, {
+    return new UserError(`this wallet's store has no payment with the idempotency key "${key}"`, {
       advice: "check the account and the key, and run the command on the machine that sent the payment",
       exitCode: EXIT_CODES.unknown,
     });
@@ -213,7 +213,7 @@ function explain(cause: unknown, outcome: Payment["outcome"], stop: StopResult, 
     unpaid: "the payment was not made, but a command with its key can still make it",
   }[outcome];
   const retry = `; to ${isStopped ? "finish cancelling" : "cancel"} it, repeat this command`;
-  return new CliError(
+  return new UserError(
     isStopped ? "the payment is stopped, but not cancelled" : "the payment is not cancelled",
     {
       cause: isInterruption(cause) ? undefined : cause,

@@ -1,5 +1,8 @@
 import { ed25519PublicKey, encodeEd25519PublicDer, hexToBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { enclaveSite } from "@mobilecoin-ts/operations/enclaves";
+import { HEX_KEY, parseSignerKey, parseTrustRoot } from "@mobilecoin-ts/operations/trust";
+import type { NodeSettings } from "@mobilecoin-ts/operations/validator";
 import {
   type Closeable,
   type CorsPolicy,
@@ -15,7 +18,6 @@ import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { addEnclaveOptions } from "../../server/enclave-options.ts";
-import { enclaveSite } from "../../server/enclave-site.ts";
 import {
   addTokenOptions,
   adminOption,
@@ -28,8 +30,6 @@ import { watchServerResources } from "../../server/server-resources.ts";
 import { addSimulationOptions } from "../../server/simulation-options.ts";
 import { Progress } from "../../terminal/progress.ts";
 import { printLine } from "../../terminal/terminal.ts";
-import { HEX_KEY, parseSignerKey, parseTrustRoot } from "./node-keys.ts";
-import type { NodeSettings } from "./node-settings.ts";
 
 const MAX_WORKERS = 256;
 
@@ -209,8 +209,9 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
   } = await import("@mobilecoin-ts/consensus");
   const { compileEarly, SealedKeyFile, startValidator } = await import("@mobilecoin-ts/consensus/node");
   const { LedgerStore } = await import("@mobilecoin-ts/ledger-store");
-  const { findQuorumSplit } = await import("../../network/quorum-split.ts");
-  const { readFeeRecipient, requireSafeFirstStart } = await import("./start-checks.ts");
+  const { findQuorumSplit, readFeeRecipient, requireSafeFirstStart } = await import(
+    "@mobilecoin-ts/operations/validator"
+  );
   const { chainId, peerResponderId, clientResponderId } = options;
   const messageSigningSeed = parseSignerKey(options.msgSignerKey);
   const authenticator = authenticatorOf(options);

@@ -1,6 +1,6 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { pause, systemClock } from "@mobilecoin-ts/runtime";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { type Assessment, assessValidator, type Condition, type Verdict } from "./assess-validator.ts";
@@ -18,7 +18,7 @@ export interface CheckOptions {
   readonly json?: boolean;
 }
 
-/** Runs `consensus-tool check`. @throws CliError with status 3 if a condition does not hold, or 4 if that is unknown */
+/** Runs `consensus-tool check`. @throws UserError with status 3 if a condition does not hold, or 4 if that is unknown */
 export async function checkValidator(uri: string, options: CheckOptions, terminal: Terminal): Promise<void> {
   const admin = new ServiceUri("admin", uri);
   const peerAdmins = (options.peerAdmin ?? []).map((peer) => new ServiceUri("admin", peer));
@@ -45,7 +45,7 @@ export async function checkValidator(uri: string, options: CheckOptions, termina
   printLine(terminal, options.json ? formatJson(result) : formatText(result, conditions));
   const unmet = listUnmet(result);
   if (unmet.length === 0) return;
-  throw new CliError(`the check did not confirm: ${unmet.join(", ")}`, {
+  throw new UserError(`the check did not confirm: ${unmet.join(", ")}`, {
     advice: "run mobilecoin doctor with the admin URIs of the affected nodes",
     exitCode: unmet.some((name) => result.verdicts[name].answer === "no") ? 3 : 4,
   });
@@ -57,7 +57,7 @@ async function assess(sources: SampleSources): Promise<Assessment> {
     await pause(systemClock, INTERVAL_MS, sources.signal);
     return assessValidator(first, await sampleValidator(sources, first.node.blockCount - 1n));
   } catch (error) {
-    if (!(error instanceof CliError)) throw error;
+    if (!(error instanceof UserError)) throw error;
     const unknown: Verdict = { answer: "unknown", reason: error.message };
     return { verdicts: { voting: unknown, "safe-to-stop": unknown, halted: unknown }, peers: [] };
   }

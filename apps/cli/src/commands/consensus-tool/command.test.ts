@@ -1,9 +1,9 @@
 import { Writable } from "node:stream";
 import { ConsensusError, type LastBlockInfo } from "@mobilecoin-ts/consensus";
+import type { OpenNode } from "@mobilecoin-ts/operations/chain";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Command } from "commander";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import type { OpenNode } from "../../network/node-connection.ts";
 import { addConsensusToolCommands } from "./command.ts";
 
 const [A, B] = ["insecure-mc://localhost:3200/", "insecure-mc://localhost:3201/"] as const;

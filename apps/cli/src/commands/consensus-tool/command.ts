@@ -1,6 +1,6 @@
+import type { OpenNode } from "@mobilecoin-ts/operations/chain";
 import { Argument, type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import type { OpenNode } from "../../network/node-connection.ts";
 import { collectList, VariableArgument, withEnvironment } from "../../options/environment.ts";
 import { examples, parseBlockIndex, parseSeconds } from "../../options/shared-options.ts";
 import { printLine } from "../../terminal/terminal.ts";

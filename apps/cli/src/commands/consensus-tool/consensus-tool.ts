@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ConsensusError, type LastBlockInfo } from "@mobilecoin-ts/consensus";
 import { readScpLog } from "@mobilecoin-ts/consensus/node";
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
+import { type NodeConnection, type OpenNode, openNode } from "@mobilecoin-ts/operations/chain";
 import { interruptible } from "../../core/interruptible.ts";
-import { type NodeConnection, type OpenNode, openNode } from "../../network/node-connection.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { describeScpEvent } from "./describe-scp-event.ts";
 
@@ -29,7 +29,7 @@ export class ConsensusTool {
       for (const { uri, client } of nodes) {
         const info = await client.lastBlockInfo(signal).catch((cause: unknown) => {
           signal.throwIfAborted();
-          throw new CliError(`cannot get the status of ${uri}`, { cause });
+          throw new UserError(`cannot get the status of ${uri}`, { cause });
         });
         printLine(this.#terminal, `${uri}: ${formatStatus(info)}`);
       }
@@ -92,7 +92,7 @@ function printScpLog(terminal: Terminal, directory: string, slot: bigint | undef
       printLine(terminal, `  ${time.toISOString()}  ${describeScpEvent(event)}`);
     }
   } catch (cause) {
-    throw new CliError(
+    throw new UserError(
       `${directory} contains no consensus log${slot === undefined ? "" : ` for slot ${slot}`}`,
       {
         cause,
@@ -109,7 +109,7 @@ function nodeUris(uris: readonly string[]): string[] {
     .map((uri) => uri.trim())
     .filter((uri) => uri !== "");
   if (present.length > 0) return present;
-  throw new CliError("no consensus node was specified", {
+  throw new UserError("no consensus node was specified", {
     advice: "pass a URI such as insecure-mc://localhost:3200, or set MC_PEER",
   });
 }

@@ -1,5 +1,5 @@
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 
 const QUOTED = /'([^']*)'[ \t]*|"((?:[^"\\]|\\.)*)"[ \t]*/gs;
 /** Matches an assignment, whose value has any number of quoted parts and then an unquoted one, or any other line. */
@@ -12,7 +12,7 @@ const ENTRY = new RegExp(
  * Returns the variables of a systemd `EnvironmentFile`. Node's `parseEnv` would read other values than the server gets,
  * because systemd has escapes and continuation lines, and no comments after a value.
  *
- * @throws CliError, which never quotes the file; DocumentError
+ * @throws UserError, which never quotes the file; DocumentError
  */
 export function readEnvironmentFile(path: string): Map<string, string> {
   const text = readTextFile(path).replace(/\r\n?/g, "\n");
@@ -22,7 +22,7 @@ export function readEnvironmentFile(path: string): Map<string, string> {
     if (name === undefined) continue;
     if (/^["']/.test(plain)) {
       const line = text.slice(0, index).split("\n").length;
-      throw new CliError(`${path}, line ${line}: the value has no closing quote`, { exitCode: 2 });
+      throw new UserError(`${path}, line ${line}: the value has no closing quote`, { exitCode: 2 });
     }
 
     const start = quoted.replace(

@@ -1,21 +1,20 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
+import { resolveUserPath, UserError } from "@mobilecoin-ts/operations";
+import { replaceWildcard } from "@mobilecoin-ts/operations/chain";
 import { ServiceUri, WireError } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
-import { resolveUserPath } from "../../core/user-path.ts";
-import { replaceWildcard } from "../../network/wildcard-host.ts";
 import { readEnvironmentFile } from "./environment-file.ts";
 
 /**
  * A node's settings, as its systemd unit supplies them. The caller's own variables are ignored, because they may describe
- * another node. The getters throw a `CliError` for a missing or invalid setting, and never quote its value.
+ * another node. The getters throw a `UserError` for a missing or invalid setting, and never quote its value.
  */
 export class NodeSettings {
   readonly #file: string;
   readonly #variables: ReadonlyMap<string, string>;
   readonly #directory: string;
 
-  /** Reads `NAME.env`, and then any `NAME.consensus-node.env` next to it. @throws CliError; DocumentError */
+  /** Reads `NAME.env`, and then any `NAME.consensus-node.env` next to it. @throws UserError; DocumentError */
   constructor(file: string) {
     this.#file = resolve(file);
     const base = this.#file.replace(/(\.consensus-node)?\.env$/, "");
@@ -62,8 +61,8 @@ export class NodeSettings {
     return value;
   }
 
-  #error(problem: string): CliError {
-    return new CliError(`${this.#file}: ${problem}`, {
+  #error(problem: string): UserError {
+    return new UserError(`${this.#file}: ${problem}`, {
       advice: "correct the file, or pass the one with which the node runs",
       exitCode: 2,
     });

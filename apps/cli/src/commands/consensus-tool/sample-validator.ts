@@ -1,13 +1,13 @@
 import { createClient } from "@connectrpc/connect";
 import { type PeerObservation, PeerSurvey } from "@mobilecoin-ts/consensus/internal";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { UserError } from "@mobilecoin-ts/operations";
+import { type NodeStatus, parseNodeInfo, readNetwork } from "@mobilecoin-ts/operations/validator";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { nodeKey } from "@mobilecoin-ts/scp";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
-import { CliError } from "../../core/cli-error.ts";
-import { type NodeStatus, parseNodeInfo, readNetwork } from "../doctor/node-info.ts";
 import type { Sample } from "./assess-validator.ts";
 
 const TIMEOUT_MS = 5_000;
@@ -22,7 +22,7 @@ export interface SampleSources {
  * Queries a node's admin port and the peers in its network file.
  *
  * @param blockIndex The block to request from the peers. Defaults to the node's latest block.
- * @throws CliError if an admin port does not respond or does not belong to a consensus node.
+ * @throws UserError if an admin port does not respond or does not belong to a consensus node.
  */
 export async function sampleValidator(
   { admin, peerAdmins, signal }: SampleSources,
@@ -50,13 +50,13 @@ async function queryAdmin(uri: ServiceUri, signal: AbortSignal) {
   const { id, configJson } = await createClient(AdminAPI, transport)
     .getInfo({}, { signal })
     .catch((error: unknown) => {
-      throw new CliError(`cannot query the admin port ${uri.address}: ${reasonOf(error)}`);
+      throw new UserError(`cannot query the admin port ${uri.address}: ${reasonOf(error)}`);
     });
   const info = parseNodeInfo(id, configJson);
   const network = info && readNetwork(info);
   const publicKey = info?.config?.public_key;
   if (!network || !publicKey || !info.status.block_height || !info.status.latest_block_hash)
-    throw new CliError(`${uri.address} does not report a consensus node's key, peers and latest block`);
+    throw new UserError(`${uri.address} does not report a consensus node's key, peers and latest block`);
   return {
     // The raw key is also the end of its DER encoding.
     key: bytesToHex(Uint8Array.from(publicKey.slice(-32))),

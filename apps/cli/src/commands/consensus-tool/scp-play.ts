@@ -1,6 +1,7 @@
 import { type ConsensusValue, compareConsensusValues, consensusValueKey } from "@mobilecoin-ts/consensus";
 import { readScpLog, type ScpEvent } from "@mobilecoin-ts/consensus/node";
 import { parseQuorumSet } from "@mobilecoin-ts/ledger-sync";
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   type Message,
   type NodeEffects,
@@ -10,7 +11,6 @@ import {
   type ValueRules,
 } from "@mobilecoin-ts/scp";
 import { type NodeId, ServiceUri } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { describeMessage, describeScpEvent } from "./describe-scp-event.ts";
 
@@ -34,7 +34,7 @@ const TIMERS: readonly TimerName[] = ["nomination", "ballot"];
  * Replays a node's logged inputs into a fresh node, slot by slot, and prints the messages that it sends (04 section
  * 2.15). Returns whether every slot externalized the logged values.
  *
- * @throws CliError if the log is missing or lacks the data needed for a replay
+ * @throws UserError if the log is missing or lacks the data needed for a replay
  */
 export function playScpLog(options: PlayOptions, terminal: Terminal): boolean {
   const slots = readSlots(options.scpDebugDump);
@@ -50,7 +50,7 @@ export function playScpLog(options: PlayOptions, terminal: Terminal): boolean {
   const quorumSet =
     options.quorumSet === undefined ? recorded : withKeys(parseQuorumSet(options.quorumSet), messages);
   if (local === undefined || quorumSet === undefined) {
-    throw new CliError(
+    throw new UserError(
       `cannot identify the node that wrote ${options.scpDebugDump}: it has not sent any messages yet`,
       {
         advice: "pass --node-id and --quorum-set, or replay the log after the node has taken part in a slot",
@@ -117,7 +117,7 @@ function readSlots(directory: string): readonly RecordedSlot[] {
       slots.at(-1)?.events.push(event);
     }
   } catch (cause) {
-    throw new CliError(`${directory} contains no consensus log`, {
+    throw new UserError(`${directory} contains no consensus log`, {
       cause,
       advice: "a node writes this log when it is started with --scp-debug-dump",
     });
@@ -159,11 +159,11 @@ function responderIdOf(text: string): string {
   return new ServiceUri("consensusPeer", text).responderId;
 }
 
-/** Finds a node's id in the logged messages. @throws CliError if the log has no messages from that node */
+/** Finds a node's id in the logged messages. @throws UserError if the log has no messages from that node */
 function nodeNamed(responderId: string, messages: readonly ScpMessage[]): NodeId {
   const sender = messages.find((message) => message.sender.responderId === responderId)?.sender;
   if (sender !== undefined) return sender;
-  throw new CliError(`the log has no messages from ${responderId}`, {
+  throw new UserError(`the log has no messages from ${responderId}`, {
     advice: `it has messages from ${[...new Set(messages.map((message) => message.sender.responderId))].join(", ")}`,
   });
 }

@@ -2,8 +2,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { VoteFiles } from "@mobilecoin-ts/consensus/internal";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { UserError } from "@mobilecoin-ts/operations";
 import { pathExists } from "@mobilecoin-ts/runtime/files";
-import { CliError } from "../../core/cli-error.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 
 /** The time in which a waiting node takes a waiver, even if its current poll waits for a silent peer. */
@@ -22,14 +22,14 @@ export interface WaiveOptions {
 /**
  * Writes a waiver for a stopped or waiting node, and reports a waiting node's decision.
  *
- * @throws CliError if the block or the key's path is wrong, or if the node discards the waiver
+ * @throws UserError if the block or the key's path is wrong, or if the node discards the waiver
  */
 export async function waiveLostVotes(options: WaiveOptions, terminal: Terminal): Promise<void> {
   const { blockId, ledgerPath, sealedBlockSigningKey: keyPath } = options;
   await using store = LedgerStore.open(ledgerPath, { readOnly: true });
   const { id, index } = store.latestBlock();
   if (bytesToHex(id) !== blockId.toLowerCase()) {
-    throw new CliError(
+    throw new UserError(
       `expected the ledger to end at block ${blockId}, but it ends at ${bytesToHex(id)} (index ${index})`,
       { advice: IMPORT_ADVICE },
     );
@@ -37,7 +37,7 @@ export async function waiveLostVotes(options: WaiveOptions, terminal: Terminal):
 
   const files = new VoteFiles(keyPath, store.block(0n).id);
   if (!files.isMarked && !pathExists(keyPath)) {
-    throw new CliError(`no node has used the sealed key ${keyPath}`, {
+    throw new UserError(`no node has used the sealed key ${keyPath}`, {
       advice: "check the path; after a lost disk, first start the node with --lost-votes",
     });
   }
@@ -45,7 +45,7 @@ export async function waiveLostVotes(options: WaiveOptions, terminal: Terminal):
 
   const result = await waitForResult(files);
   if (result?.objection !== undefined)
-    throw new CliError(`the node discarded the waiver: ${result.objection}`, { advice: IMPORT_ADVICE });
+    throw new UserError(`the node discarded the waiver: ${result.objection}`, { advice: IMPORT_ADVICE });
   if (result?.silentPeers?.length) {
     terminal.err.write(
       `warning: no response from ${result.silentPeers.join(", ")}; a later block elsewhere would fork the chain, so block client traffic until you have compared all ledgers and archives\n`,

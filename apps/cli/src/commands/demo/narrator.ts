@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 
 /** Prints the demo as numbered headings and indented lines. */
 export class Narrator {
@@ -28,9 +28,9 @@ export class Narrator {
   }
 }
 
-/** Stops the demo unless `condition` is true. @throws CliError that describes the expectation */
+/** Stops the demo unless `condition` is true. @throws UserError that describes the expectation */
 export function expectThat(condition: boolean, expected: string): asserts condition {
-  if (!condition) throw new CliError(`demo check failed: expected that ${expected}`);
+  if (!condition) throw new UserError(`demo check failed: expected that ${expected}`);
 }
 
 /** Runs `work` and returns its result and its duration in milliseconds. */

@@ -1,6 +1,6 @@
 import { ChainVerifier } from "@mobilecoin-ts/ledger";
 import { readArchiveFiles } from "@mobilecoin-ts/ledger-store";
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import { count, milliseconds, type Narrator, timed } from "./narrator.ts";
 
 /** Verifies the blocks in archive files, which may contain separate ranges of a chain. */
@@ -18,7 +18,7 @@ export async function verifyRealBlocks(narrator: Narrator, archives: readonly st
         run.add(data);
       }
     } catch (cause) {
-      throw new CliError("the archive files failed verification", { cause });
+      throw new UserError("the archive files failed verification", { cause });
     }
   });
   narrator.say(`${count(archives.length, "archive file")}, verified in ${milliseconds(ms)}:`);

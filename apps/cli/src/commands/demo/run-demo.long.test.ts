@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { PROPOSE_TX_RESULTS } from "@mobilecoin-ts/consensus";
 import { encodeArchiveBlock, sampleLedger } from "@mobilecoin-ts/ledger";
+import { UserError } from "@mobilecoin-ts/operations";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { CliError } from "../../core/cli-error.ts";
 import { runDemo } from "./run-demo.ts";
 
 let directory: string;
@@ -95,7 +95,7 @@ describe("demo", () => {
     const bytes = readFileSync(first!);
     writeFileSync(first!, bytes.subarray(0, bytes.length - 9));
     for (const archives of [[first!], [join(directory, "missing.pb")]]) {
-      await expect(runDemo({ archives, print })).rejects.toThrow(CliError);
+      await expect(runDemo({ archives, print })).rejects.toThrow(UserError);
     }
     expect(lines.join("\n")).not.toContain("A local network");
   });

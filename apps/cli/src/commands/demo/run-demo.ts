@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Devnet } from "@mobilecoin-ts/devnet";
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import { showAttacks } from "./attacks.ts";
 import { introduceCast } from "./cast.ts";
 import { showClosingBalance } from "./closing-balance.ts";
@@ -21,7 +21,7 @@ export interface DemoOptions {
 /**
  * Runs the narrated demo unattended. Every printed value is computed during the run.
  *
- * @throws CliError if any check fails.
+ * @throws UserError if any check fails.
  */
 export async function runDemo(options: DemoOptions): Promise<void> {
   const narrator = new Narrator(options.print);
@@ -30,8 +30,8 @@ export async function runDemo(options: DemoOptions): Promise<void> {
       if (options.archives.length > 0) await verifyRealBlocks(narrator, options.archives);
       await playOnTemporaryNetwork(narrator);
     } catch (cause) {
-      if (cause instanceof CliError) throw cause;
-      throw new CliError("the demo failed", { cause });
+      if (cause instanceof UserError) throw cause;
+      throw new UserError("the demo failed", { cause });
     }
   });
   options.print("");

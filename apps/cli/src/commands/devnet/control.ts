@@ -4,9 +4,9 @@ import {
   FOG_FAULTS,
   MAX_MINED_BLOCKS,
 } from "@mobilecoin-ts/devnet/internal/constants";
+import { UserError } from "@mobilecoin-ts/operations";
 import { type Command, Option } from "commander";
 import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import {
   addDataDirOption,
   addJsonOption,
@@ -200,5 +200,5 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
 function faultOf(text: string | undefined): FogFault {
   const fault = FOG_FAULTS.find((name) => name === text);
   if (fault !== undefined) return fault;
-  throw new CliError(`unknown Fog fault "${text}"`, { advice: `expected one of: ${FOG_FAULTS.join(", ")}` });
+  throw new UserError(`unknown Fog fault "${text}"`, { advice: `expected one of: ${FOG_FAULTS.join(", ")}` });
 }

@@ -1,10 +1,10 @@
 import { networkInterfaces } from "node:os";
+import { DEFAULT_LIMITS } from "@mobilecoin-ts/operations/defaults";
+import { startGateway } from "@mobilecoin-ts/operations/gateway";
 import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { localNetwork } from "@mobilecoin-ts/sdk";
 import { createLogger, MetricsRegistry } from "@mobilecoin-ts/service";
 import { readText, send } from "@mobilecoin-ts/service/http";
-import { DEFAULT_LIMITS } from "../gateway/limits.ts";
-import { startGateway } from "../gateway/start-gateway.ts";
 
 const MAX_FAUCET_REQUEST_BYTES = 16 * 1024;
 const FAUCET_TIMEOUT_MS = 120_000;

@@ -21,7 +21,7 @@ const PASTED_PREFIX =
 /**
  * Returns the `mobilecoin` arguments for a line. The words `mobilecoin` and `devnet` are optional.
  *
- * @throws CliError if a quotation mark is not closed
+ * @throws UserError if a quotation mark is not closed
  */
 export function parsePromptLine(line: string, context: CommandContext): string[] {
   const words = splitWords(line.replace(PASTED_PREFIX, ""));

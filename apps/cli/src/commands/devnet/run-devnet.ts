@@ -19,14 +19,15 @@ import {
   topologyOf,
 } from "@mobilecoin-ts/devnet";
 import { findBasePort, listPorts, PHONE_PORT_OFFSET } from "@mobilecoin-ts/devnet/internal";
+import { UserError } from "@mobilecoin-ts/operations";
+import { REFERENCE_ROOT } from "@mobilecoin-ts/operations/defaults";
+import { type SimulationOptions, simulationOf } from "@mobilecoin-ts/operations/enclaves";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { formatTokenAmount, memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import { onStopSignal } from "@mobilecoin-ts/service";
 import type { BlockVersion } from "@mobilecoin-ts/transaction";
 import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import type { SharedOptions } from "../../options/shared-options.ts";
-import { REFERENCE_ROOT, type SimulationOptions, simulationOf } from "../../server/simulation.ts";
 import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { removeWalletStores } from "../../wallet/wallet-stores.ts";
 import { phoneUrls, startPhoneGateway } from "./phone-gateway.ts";
@@ -68,13 +69,13 @@ export async function runDevnet(
   runLine: RunLine,
 ): Promise<void> {
   if (context.running !== undefined)
-    throw new CliError("the local network is already running in this terminal");
+    throw new UserError("the local network is already running in this terminal");
   const dataDir = dataDirFor(context, options.dataDir);
   // Validate the options before deleting anything.
   const topology = topologyOption(options);
   const simulation = simulationOf(options);
   if (options.phone !== undefined && !options.fog) {
-    throw new CliError("--phone and --no-fog cannot be used together", {
+    throw new UserError("--phone and --no-fog cannot be used together", {
       advice: "remove --no-fog, because phones find their payments through Fog",
     });
   }
@@ -152,17 +153,19 @@ export async function runDevnet(
   }
 }
 
-/** Returns the topology that the options select. @throws CliError; DevnetError `UnknownTopology` */
+/** Returns the topology that the options select. @throws UserError; DevnetError `UnknownTopology` */
 function topologyOption({ nodes, topology }: DevnetCommandOptions): string | undefined {
   if (nodes === undefined) {
     if (topology !== undefined) topologyOf(topology);
     return topology;
   }
   if (topology !== undefined) {
-    throw new CliError("--nodes and --topology cannot be used together", { advice: "pass only one of them" });
+    throw new UserError("--nodes and --topology cannot be used together", {
+      advice: "pass only one of them",
+    });
   }
   if (!/^[1-9]\d?$/.test(nodes)) {
-    throw new CliError(`"${nodes}" is not a valid number of nodes`, {
+    throw new UserError(`"${nodes}" is not a valid number of nodes`, {
       advice: "expected a number from 1 to 25",
     });
   }

@@ -1,17 +1,15 @@
+import { UserError, userPath } from "@mobilecoin-ts/operations";
+import { DEFAULT_TIMEOUT_SECONDS, NETWORK_TIMEOUT_SECONDS } from "@mobilecoin-ts/operations/defaults";
+import type { Findings, ServerOption } from "@mobilecoin-ts/operations/doctor";
 import { Command, CommanderError } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { hidePasswords } from "../../core/hide-passwords.ts";
 import { INTERRUPTED } from "../../core/interruptible.ts";
-import { userPath } from "../../core/user-path.ts";
 import { isRequired } from "../../options/required-options.ts";
 import { addJsonOption, examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { resolveCommand } from "../../reference/programs.ts";
-import type { ServerOption } from "./check-options.ts";
-import type { Findings } from "./findings.ts";
-import { PROBLEMS_FOUND } from "./format-finding.ts";
+import { PROBLEMS_FOUND } from "../../terminal/format-finding.ts";
 import { printFindings } from "./print-findings.ts";
-import { DEFAULT_TIMEOUT_SECONDS, NETWORK_TIMEOUT_SECONDS } from "./server-check.ts";
 import { showProgress } from "./show-progress.ts";
 
 /** Matches a URI, an option or a `keyword=value` connection string, none of which can start a server command. */
@@ -64,7 +62,7 @@ Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} if any are, and ${INT
 `,
     )
     .action(async (args: readonly string[], { json = false }: { readonly json?: boolean }) => {
-      const { Findings } = await import("./findings.ts");
+      const { Findings } = await import("@mobilecoin-ts/operations/doctor");
       const findings = new Findings();
       const print = () => printFindings(context.terminal, findings, json);
       if (NOT_A_COMMAND.test(args[0] ?? "")) await checkRunningServers(findings, program, args, print);
@@ -85,7 +83,7 @@ async function checkRunningServers(
   print: () => void,
 ): Promise<void> {
   const { requireReportFile, saveReport } = await import("./saved-report.ts");
-  const { checkAddresses } = await import("./check-addresses.ts");
+  const { checkAddresses } = await import("@mobilecoin-ts/operations/doctor");
   const command = new Command("doctor")
     .copyInheritedSettings(program)
     .argument("[uris...]")
@@ -129,7 +127,7 @@ async function checkCommandLine(
     return;
   }
   for (const option of mandatory) option.mandatory = true;
-  const { checkConfiguration } = await import("./check-configuration.ts");
+  const { checkConfiguration } = await import("@mobilecoin-ts/operations/doctor");
   await checkConfiguration(findings, {
     name: server.name(),
     options: listOptions(server),
@@ -164,7 +162,7 @@ function commandOf(program: Command, args: readonly string[]): Command {
   if (isServer || (command !== program && command.commands.length === 0 && command.options.length > 0)) {
     return command;
   }
-  throw new CliError("no server was specified", {
+  throw new UserError("no server was specified", {
     advice:
       "pass a server command, such as: mobilecoin doctor consensus-node ..., or the URI of a running server",
     exitCode: 2,

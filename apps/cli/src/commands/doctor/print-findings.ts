@@ -1,7 +1,12 @@
+import type {
+  Finding,
+  Findings,
+  Observations,
+  ObservedEnclave,
+  ObservedServer,
+} from "@mobilecoin-ts/operations/doctor";
+import { formatFinding } from "../../terminal/format-finding.ts";
 import { printJson, printLine, type Terminal, tableLines } from "../../terminal/terminal.ts";
-import type { Finding, Findings } from "./findings.ts";
-import { formatFinding } from "./format-finding.ts";
-import type { Observations, ObservedEnclave, ObservedServer } from "./observations.ts";
 
 /** Prints doctor's report as text or as JSON. */
 export function printFindings(terminal: Terminal, findings: Findings, asJson: boolean): void {

@@ -1,20 +1,20 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import type { Findings } from "@mobilecoin-ts/operations/doctor";
 import { VERSION } from "@mobilecoin-ts/runtime/version";
 import type { Network } from "@mobilecoin-ts/sdk";
 import { type OutputRule, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
-import type { Findings } from "./findings.ts";
 
 const FORMAT = "mobilecoin-doctor-report-1";
 const RULE: OutputRule = {
   isOwn: (content) => JSON.parse(new TextDecoder().decode(content)).format === FORMAT,
 };
 
-/** Throws CliError if the file exists and is not an earlier report. */
+/** Throws UserError if the file exists and is not an earlier report. */
 export function requireReportFile(path: string): void {
   requireFreeOutput(path, RULE);
 }
 
-/** Saves the JSON report with the public evidence. Throws CliError if the file cannot be written. */
+/** Saves the JSON report with the public evidence. Throws UserError if the file cannot be written. */
 export function saveReport(path: string, findings: Findings, network: Network | undefined): void {
   const report = {
     format: FORMAT,

@@ -1,6 +1,6 @@
+import type { WatchCheck } from "@mobilecoin-ts/operations/doctor";
 import { interruptible } from "../../core/interruptible.ts";
 import { Progress } from "../../terminal/progress.ts";
-import type { WatchCheck } from "./check-addresses.ts";
 
 const PROGRESS_INTERVAL_MS = 200;
 

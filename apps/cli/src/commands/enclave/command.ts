@@ -1,15 +1,15 @@
 import { parseSigStruct, simulatedMeasurement, simulatedSigStruct } from "@mobilecoin-ts/attestation";
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { programNamed } from "@mobilecoin-ts/operations/enclaves/programs";
+import type { TrustOptions } from "@mobilecoin-ts/operations/trust";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
-import type { TrustOptions } from "../../files/trust-files.ts";
 import { addJsonOption, addOverwriteOption, examples } from "../../options/shared-options.ts";
 import { requireOutputCapacity } from "../../server/output-capacity.ts";
 import { printJson, printLine, printTable } from "../../terminal/terminal.ts";
 import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
 import { programOption } from "./program-option.ts";
-import { programNamed } from "./programs.ts";
 import { addVerifyCommands } from "./verify-commands.ts";
 
 /** The help text that explains how to start a server once its manifest is generated. */
@@ -98,7 +98,7 @@ ${examples(
       ),
     )
     .action(async (enclaves: readonly string[], options: TrustOptions) => {
-      const { trustedFile } = await import("../../files/trust-files.ts");
+      const { trustedFile } = await import("@mobilecoin-ts/operations/trust");
       terminal.out.write(trustedFile(enclaves, options));
     });
 

@@ -1,9 +1,9 @@
 import { fileURLToPath } from "node:url";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
+import { PROGRAM_NAMES, programNamed } from "@mobilecoin-ts/operations/enclaves/programs";
 import { z } from "zod";
-import { CliError } from "../../core/cli-error.ts";
-import { PROGRAM_NAMES, programNamed } from "./programs.ts";
 
 /** The committed lock file, which is also part of the published package. */
 export const SOURCE_LOCK_FILE = fileURLToPath(new URL("./enclaves.lock.json", import.meta.url));
@@ -43,9 +43,9 @@ function readLock<Lock>(file: string, schema: z.ZodType<Lock>, command: string):
     return schema.parse(JSON.parse(readTextFile(file)));
   } catch (cause) {
     if (!(cause instanceof z.ZodError))
-      throw new CliError(`cannot read the lock file ${file}`, { cause, advice });
+      throw new UserError(`cannot read the lock file ${file}`, { cause, advice });
     const fields = cause.issues.map(({ path }) => path.join(".") || "top-level object").join(", ");
-    throw new CliError(`${file} is not a valid lock file; missing or invalid: ${fields}`, { advice });
+    throw new UserError(`${file} is not a valid lock file; missing or invalid: ${fields}`, { advice });
   }
 }
 

@@ -1,11 +1,10 @@
 import { basename, resolve } from "node:path";
+import { UserError, userPath } from "@mobilecoin-ts/operations";
+import { countWorkers, programNamed } from "@mobilecoin-ts/operations/enclaves/programs";
 import { type Command, Option } from "commander";
-import { CliError } from "../../core/cli-error.ts";
-import { userPath } from "../../core/user-path.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
 import { type OutputCapacity, parseOutputCapacity } from "../../server/output-capacity.ts";
 import { programOption } from "./program-option.ts";
-import { countWorkers, programNamed } from "./programs.ts";
 
 const GIB = 2n ** 30n;
 
@@ -81,12 +80,12 @@ export async function buildTemplate(options: ManifestOptions): Promise<string> {
   const { program: name, bundleFolder } = options;
   const measured = await programNamed(name);
   if (options.capacity !== undefined && measured.listMemories === undefined) {
-    throw new CliError(`--capacity does not apply to --program ${name}`, {
+    throw new UserError(`--capacity does not apply to --program ${name}`, {
       advice: "remove the option, or select a Fog program",
     });
   }
   if (options.obliviousOutputs !== undefined && name !== "fog-ledger") {
-    throw new CliError(`--oblivious-outputs does not apply to --program ${name}`, {
+    throw new UserError(`--oblivious-outputs does not apply to --program ${name}`, {
       advice: "remove the option, or select fog-ledger",
     });
   }

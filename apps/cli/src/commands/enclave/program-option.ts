@@ -1,5 +1,5 @@
+import { PROGRAM_NAMES } from "@mobilecoin-ts/operations/enclaves/programs";
 import { Option } from "commander";
-import { PROGRAM_NAMES } from "./programs.ts";
 
 export function programOption(): Option {
   return new Option("--program <name>", "server that the enclave belongs to")

@@ -2,16 +2,16 @@ import { createHash } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { UserError } from "@mobilecoin-ts/operations";
+import { PROGRAM_NAMES } from "@mobilecoin-ts/operations/enclaves/programs";
+import { readVerifiedSigStruct } from "@mobilecoin-ts/operations/trust";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
-import { readVerifiedSigStruct } from "../../files/trust-files.ts";
 import { addJsonOption, examples } from "../../options/shared-options.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { compareBundles, compareSgxLocks, compareSigStruct, type Difference } from "./differences.ts";
 import { describeBundle, readSgxLock, readSourceLock, type SgxLock } from "./lock-files.ts";
 import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manifest-options.ts";
-import { PROGRAM_NAMES } from "./programs.ts";
 
 interface VerifyOptions extends ManifestOptions {
   readonly lock?: string;
@@ -58,7 +58,7 @@ ${examples("mobilecoin enclave verify", "mobilecoin enclave verify --lock fog-vi
       if (options.json === true) printJson(terminal, { matches, enclaves });
       else for (const line of enclaves.flatMap(describeVerification)) printLine(terminal, line);
       if (!matches) {
-        throw new CliError("a rebuilt enclave differs from the expected one", {
+        throw new UserError("a rebuilt enclave differs from the expected one", {
           advice:
             "use the release's sources, SGX image and manifest options; after an intended source change, run: npm run generate",
         });
@@ -93,7 +93,7 @@ async function verifyEnclaves(
   const signed = options.sigstruct === undefined ? undefined : readVerifiedSigStruct(options.sigstruct);
   const isSgx = lock !== undefined || signed !== undefined;
   if (!isSgx && given.some((name) => name !== "program" && name !== "json")) {
-    throw new CliError("manifest options affect only the SGX measurement", {
+    throw new UserError("manifest options affect only the SGX measurement", {
       advice: "add --lock or --sigstruct",
       exitCode: 2,
     });

@@ -1,9 +1,9 @@
 import type { RequestHandler } from "@mobilecoin-ts/explorer-api";
 import { ChainCheck, type ComparedLedger } from "@mobilecoin-ts/ledger";
 import { grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
+import { UserError } from "@mobilecoin-ts/operations";
 import { type Closeable, grpcTransport } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
 
 /** Keeps the explorer from serving a ledger that its peers contradict. Without a responding peer, it has no effect. */
 export class ChainGate implements Closeable {
@@ -17,10 +17,10 @@ export class ChainGate implements Closeable {
     this.#chain = this.#parts.adopt(new ChainCheck(ledger, nodes), (chain) => chain.close());
   }
 
-  /** Checks the ledger at startup. @throws CliError if it belongs to a different chain. */
+  /** Checks the ledger at startup. @throws UserError if it belongs to a different chain. */
   async requireSameChain(): Promise<void> {
     const verdict = await this.#chain.check();
-    if (verdict.kind === "mismatch" && !verdict.isAhead) throw new CliError(verdict.reason);
+    if (verdict.kind === "mismatch" && !verdict.isAhead) throw new UserError(verdict.reason);
   }
 
   /** Responds with 503 to every request except `/metrics` while the chains differ. */

@@ -1,7 +1,7 @@
+import { userPath } from "@mobilecoin-ts/operations";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { userPath } from "../../core/user-path.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";

@@ -14,11 +14,10 @@ import {
 } from "@mobilecoin-ts/explorer-api";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { archiveSource, observeLedger, Watcher, WatcherDb } from "@mobilecoin-ts/ledger-sync";
+import { archiveUrl, UserError } from "@mobilecoin-ts/operations";
 import { staticFiles } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
-import { archiveUrl } from "../../network/archive-url.ts";
 import { runServer, type ServerRun } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 import { ChainGate } from "./chain-gate.ts";
@@ -53,7 +52,7 @@ const HIDDEN_FEES = ["main", "test"];
 function feeViewKeyOf({ feeViewKey: text, chainId = "" }: ExplorerOptions): Scalar | undefined {
   if (text === undefined) return HIDDEN_FEES.includes(chainId) ? undefined : DEVNET_FEE_VIEW_KEY;
   if (/^[0-9a-f]{64}$/i.test(text)) return Scalar.fromBytesModOrder(hexToBytes(text));
-  throw new CliError("invalid fee view key", { advice: "expected 32 bytes as 64 hex digits" });
+  throw new UserError("invalid fee view key", { advice: "expected 32 bytes as 64 hex digits" });
 }
 
 /** Runs the explorer until the process is stopped. */
@@ -103,7 +102,7 @@ export async function runExplorer(
 function pagesOf({ pages }: ExplorerOptions): string | undefined {
   if (existsSync(join(pages ?? PAGES, "index.html"))) return pages ?? PAGES;
   if (pages === undefined) return undefined;
-  throw new CliError(`${pages} does not contain a web page`, {
+  throw new UserError(`${pages} does not contain a web page`, {
     advice: "pass the directory that contains index.html",
   });
 }

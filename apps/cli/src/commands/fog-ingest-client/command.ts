@@ -1,11 +1,11 @@
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
 import { type Document, formatJson } from "@mobilecoin-ts/documents";
 import type { IngestClient } from "@mobilecoin-ts/fog-ingest/client";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode, type IngestSummary } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { VariableArgument } from "../../options/environment.ts";
 import { uriOf } from "../../options/service-options.ts";
 import { examples, parseBlockIndex, parseSeconds } from "../../options/shared-options.ts";
@@ -173,7 +173,7 @@ async function callIngestServer<T>(
   const { readAdminToken } = await import("@mobilecoin-ts/service/internal");
   const { uri, retrySeconds = 10 }: ConnectionOptions = { ...command.opts(), ...tool.opts() };
   if (uri === undefined) {
-    throw new CliError("no ingest server was specified", {
+    throw new UserError("no ingest server was specified", {
       advice: "pass --uri or set MC_URI, for example to insecure-fog-ingest://localhost:3226/",
     });
   }
@@ -181,7 +181,7 @@ async function callIngestServer<T>(
   try {
     return await call(client);
   } catch (cause) {
-    throw new CliError(`the request to the ingest server at ${uri} failed`, { cause });
+    throw new UserError(`the request to the ingest server at ${uri} failed`, { cause });
   }
 }
 

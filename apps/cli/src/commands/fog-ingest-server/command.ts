@@ -1,8 +1,9 @@
+import { userPath } from "@mobilecoin-ts/operations";
+import { type EnclaveOptions, enclaveSite } from "@mobilecoin-ts/operations/enclaves";
 import { readAdminToken, requireAdminToken } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { userPath } from "../../core/user-path.ts";
 import { logOption } from "../../options/environment.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseSeconds, parseWholeNumber } from "../../options/shared-options.ts";
@@ -13,7 +14,6 @@ import {
 } from "../../server/block-source-options.ts";
 import { addDatabaseOptions, type DatabaseOptions, openDatabase } from "../../server/database-options.ts";
 import { addEnclaveOptions } from "../../server/enclave-options.ts";
-import { type EnclaveOptions, enclaveSite } from "../../server/enclave-site.ts";
 import { ADMIN_TOKEN_HELP, adminOption, numberOptions, runServer } from "../../server/server-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
 

@@ -4,13 +4,13 @@ import { AccountKey, type PublicAddress, parsePubFile } from "@mobilecoin-ts/acc
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { FogError, type FogReportList, ReportResolver, unverifiedIngressKey } from "@mobilecoin-ts/fog";
 import { fetchReportList } from "@mobilecoin-ts/fog/client";
+import { UserError } from "@mobilecoin-ts/operations";
+import { readIdentities, readRoot } from "@mobilecoin-ts/operations/trust";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
-import { readIdentities, readRoot } from "../../files/trust-files.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { examples, parseSeconds } from "../../options/shared-options.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
@@ -93,10 +93,10 @@ async function show(options: ReportCliOptions, terminal: Terminal): Promise<void
   const address = addressOf(options);
   const url = address?.fogReportUrl ?? options.fogUrl?.href;
   if (url === undefined || url === "") {
-    throw new CliError("no report server was specified", { advice: "pass --public-address or --fog-url" });
+    throw new UserError("no report server was specified", { advice: "pass --public-address or --fog-url" });
   }
   if (options.validate && address === undefined) {
-    throw new CliError("cannot validate the server's key without an address or a Fog authority", {
+    throw new UserError("cannot validate the server's key without an address or a Fog authority", {
       advice: "pass --public-address or --fog-spki, or skip validation with --no-validate",
     });
   }
@@ -126,7 +126,7 @@ function readPubFile(file: string): PublicAddress {
   try {
     return parsePubFile(new Uint8Array(readFileSync(file)));
   } catch (cause) {
-    throw new CliError(`cannot read an address from ${file}`, { cause, advice: "pass a .pub file" });
+    throw new UserError(`cannot read an address from ${file}`, { cause, advice: "pass a .pub file" });
   }
 }
 
@@ -138,11 +138,11 @@ async function fetchReports(
   for (const end = performance.now() + retrySeconds * 1000; ;) {
     const list = await fetchReportList(transport).catch((error: unknown) => {
       if (error instanceof ConnectError && error.code === Code.Unavailable) return undefined;
-      throw new CliError(`the report server at ${url} rejected the request`, { cause: error });
+      throw new UserError(`the report server at ${url} rejected the request`, { cause: error });
     });
     if (list !== undefined && list.reports.length > 0) return list;
     if (performance.now() >= end) {
-      throw new CliError(
+      throw new UserError(
         list === undefined ? `the report server at ${url} is not responding` : `${url} has no report yet`,
         {
           advice:
@@ -156,7 +156,7 @@ async function fetchReports(
 
 async function verified(address: PublicAddress, list: FogReportList, options: ReportCliOptions) {
   if (options.identities === undefined) {
-    throw new CliError("no trusted enclave identity was specified", {
+    throw new UserError("no trusted enclave identity was specified", {
       advice: "pass --identities <file>, or skip validation with --no-validate",
     });
   }
@@ -170,13 +170,13 @@ async function verified(address: PublicAddress, list: FogReportList, options: Re
     return { key: ingressPublicKey.encode(), expiry };
   } catch (cause) {
     if (!(cause instanceof FogError)) throw cause;
-    throw new CliError("the key failed validation, so senders would reject it", { cause });
+    throw new UserError("the key failed validation, so senders would reject it", { cause });
   }
 }
 
 function unverified({ reports }: FogReportList, reportId: string) {
   const report = reports.find(({ fogReportId }) => fogReportId === reportId);
   if (report?.evidence === undefined)
-    throw new CliError(`the server has no report with the id "${reportId}"`);
+    throw new UserError(`the server has no report with the id "${reportId}"`);
   return { key: unverifiedIngressKey(report.evidence), expiry: report.publicKeyExpiry };
 }

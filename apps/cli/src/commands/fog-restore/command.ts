@@ -69,7 +69,7 @@ export function addFogRestoreCommand(program: Command, { terminal }: CommandCont
     )
     .action(async (options: RestoreOptions) => {
       const { restoreFog } = await import("@mobilecoin-ts/fog-ingest/internal");
-      const { readNetworkHeight } = await import("../../network/network-height.ts");
+      const { readNetworkHeight } = await import("@mobilecoin-ts/operations/chain");
       return runProcedure(terminal, options, (procedure) =>
         restoreFog(procedure, {
           survivingUris: options.surviving ?? [],

@@ -1,13 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { AccountKey } from "@mobilecoin-ts/account";
+import { UserError } from "@mobilecoin-ts/operations";
+import { readSignerIdentity } from "@mobilecoin-ts/operations/trust";
 import type { connectNetwork, OpenWallet } from "@mobilecoin-ts/sdk";
 import { type Logger, type MetricsRegistry, OpMetrics } from "@mobilecoin-ts/service";
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
-import { readSignerIdentity } from "../../files/trust-files.ts";
 import { networkOption, trustedNetwork } from "../../network/trusted-network.ts";
 import { collectList, logOption } from "../../options/environment.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
@@ -212,7 +212,7 @@ class Probe {
     this.#metrics = new OpMetrics(metrics, "fog_test_client", "the Fog test client");
   }
 
-  /** Sends the test payments. @throws CliError for the first failed payment, unless `--continuous` is set */
+  /** Sends the test payments. @throws UserError for the first failed payment, unless `--continuous` is set */
   async run(accounts: readonly AccountKey[], signal: AbortSignal): Promise<void> {
     const { memoryStore, openWallet } = await import("@mobilecoin-ts/sdk");
     const { continuous = false, numTransactions, transferPeriod, tokenIds } = this.#options;
@@ -272,12 +272,12 @@ class Probe {
       }
       const received = to.snapshot.balance(tokenId).total - before;
       if (received !== value)
-        throw new CliError(`expected to receive ${value} of token ${tokenId}, got ${received}`);
+        throw new UserError(`expected to receive ${value} of token ${tokenId}, got ${received}`);
       this.#log.info({ block: `${block}`, late: deadline.aborted }, "a payment arrived");
       return tx;
     } catch (cause) {
       if (!deadline.aborted || signal.aborted) throw cause;
-      throw new CliError(`a payment did not arrive within ${consensusWait} seconds`, { cause });
+      throw new UserError(`a payment did not arrive within ${consensusWait} seconds`, { cause });
     } finally {
       end();
     }
@@ -286,6 +286,6 @@ class Probe {
   async #checkDoubleSpend(tx: Tx, signal: AbortSignal): Promise<void> {
     await sleep(this.#options.ledgerSyncWait * 1_000, undefined, { signal });
     const { accepted } = await this.#network.propose(tx, { signal });
-    if (accepted) throw new CliError("a node accepted the same payment twice");
+    if (accepted) throw new UserError("a node accepted the same payment twice");
   }
 }

@@ -1,15 +1,15 @@
+import { UserError } from "@mobilecoin-ts/operations";
+import type { DirectoryOptions } from "@mobilecoin-ts/operations/fog-host/setup";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { describeFailure } from "../../core/describe-failure.ts";
 import { logOption } from "../../options/environment.ts";
 import { examples, parseBlockIndex } from "../../options/shared-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
-import { addBackupCommands } from "./backup/commands.ts";
+import { addBackupCommands } from "./backup-commands.ts";
 import { directoryOption } from "./directory-option.ts";
-import { addInitCommand, addJoinCommand, addRenewCommand } from "./setup/commands.ts";
-import type { DirectoryOptions } from "./site/site-files.ts";
-import { addStatusCommand } from "./status/command.ts";
+import { addInitCommand, addJoinCommand, addRenewCommand } from "./setup-commands.ts";
+import { addStatusCommand } from "./status-command.ts";
 
 interface RestoreOptions extends DirectoryOptions {
   readonly unknownKeySince?: bigint;
@@ -37,7 +37,7 @@ export function addFogCommands(program: Command, context: CommandContext): void 
   add("run", "follow the chain and serve wallets on one port, until Ctrl-C")
     .addOption(logOption("warn"))
     .action(async ({ dir, log }: DirectoryOptions & { readonly log: string }) => {
-      const { runSite } = await import("./run/run-site.ts");
+      const { runSite } = await import("@mobilecoin-ts/operations/fog-host/run");
       await runSite(dir, log, (line) => printLine(terminal, line)).catch(explain);
     });
   addStatusCommand(fog, context);
@@ -45,7 +45,7 @@ export function addFogCommands(program: Command, context: CommandContext): void 
   add("remove-host", "unregister a host that is permanently gone; deletes no key")
     .argument("<address>", "the host's peer_address, as shown by fog status")
     .action(async (address: string, { dir }: DirectoryOptions) => {
-      const { removeHost } = await import("./setup/remove-host.ts");
+      const { removeHost } = await import("@mobilecoin-ts/operations/fog-host/setup");
       printLine(terminal, await removeHost(dir, address));
     });
   add("rotate", "replace the ingress key while Fog keeps running; safe to interrupt and repeat").action(
@@ -79,12 +79,12 @@ export function addFogCommands(program: Command, context: CommandContext): void 
   // Only a child of `run` has a channel to its parent.
   if (process.send === undefined) return;
   fog.command("part <name> <log>", { hidden: true }).action(async (name: string, log: string) => {
-    const { runPartProcess } = await import("./run/parts.ts");
+    const { runPartProcess } = await import("@mobilecoin-ts/operations/fog-host/part");
     await runPartProcess(name, log, (error) => describeFailure(error).replace(/^error: /, ""));
   });
 }
 
 async function explain(error: unknown): Promise<never> {
-  const { SiteError } = await import("@mobilecoin-ts/fog-site/internal");
-  throw error instanceof SiteError ? new CliError(error.message, { advice: error.advice }) : error;
+  const { SiteError } = await import("@mobilecoin-ts/operations/fog-host/control");
+  throw error instanceof SiteError ? new UserError(error.message, { advice: error.advice }) : error;
 }

@@ -1,5 +1,5 @@
+import { userPath } from "@mobilecoin-ts/operations";
 import { Option } from "commander";
-import { userPath } from "../../core/user-path.ts";
 
 export function directoryOption(): Option {
   return new Option("--dir <folder>", "this host's directory")

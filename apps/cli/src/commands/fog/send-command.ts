@@ -1,10 +1,9 @@
-import { type ControlCommand, sendControl } from "@mobilecoin-ts/fog-site/internal";
+import { type ControlCommand, findControl, sendControl } from "@mobilecoin-ts/operations/fog-host/control";
 import { interruptible } from "../../core/interruptible.ts";
 import { confirm, isInteractive } from "../../terminal/confirm.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
-import { findControl } from "./run/find-control.ts";
 
-/** Runs a rotation or a restore in a directory's `fog run`, and prints its steps. @throws CliError; SiteError */
+/** Runs a rotation or a restore in a directory's `fog run`, and prints its steps. @throws UserError; SiteError */
 export async function sendCommand(
   directory: string,
   command: ControlCommand,

@@ -1,17 +1,17 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { UserError } from "@mobilecoin-ts/operations";
+import { DEFAULT_LIMITS, type LimitOptions } from "@mobilecoin-ts/operations/defaults";
 import type { TlsFiles } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { uriOf } from "../../options/service-options.ts";
 import { examples, parseWholeNumber } from "../../options/shared-options.ts";
 import { adminOption, numberOptions, runServer } from "../../server/server-options.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
-import { DEFAULT_LIMITS, type LimitOptions } from "./limits.ts";
 
 interface GatewayCommandOptions extends LimitOptions {
   readonly network: string;
@@ -130,11 +130,11 @@ The same port serves /health. Metrics are served at /metrics on --admin-listen-u
 
 async function run(options: GatewayCommandOptions, terminal: Terminal): Promise<void> {
   const { networkNamed } = await import("../../network/named-network.ts");
-  const { startGateway } = await import("./start-gateway.ts");
+  const { startGateway } = await import("@mobilecoin-ts/operations/gateway");
   const { pages = PAGES, listenHost: host, listenPort: port, trustedProxies } = options;
   const tls = tlsFilesOf(options);
   if (!existsSync(join(pages, "index.html"))) {
-    throw new CliError(`${pages} does not contain the web wallet`, {
+    throw new UserError(`${pages} does not contain the web wallet`, {
       advice: "build it with npm run apps, and pass the directory that contains index.html with --pages",
     });
   }
@@ -168,7 +168,7 @@ async function run(options: GatewayCommandOptions, terminal: Terminal): Promise<
 function tlsFilesOf({ tlsChain: chainFile, tlsKey: keyFile }: GatewayCommandOptions): TlsFiles | undefined {
   if (chainFile !== undefined && keyFile !== undefined) return { chainFile, keyFile };
   if (chainFile === undefined && keyFile === undefined) return undefined;
-  throw new CliError("HTTPS requires both a certificate chain and a private key", {
+  throw new UserError("HTTPS requires both a certificate chain and a private key", {
     advice: "pass --tls-chain and --tls-key together",
   });
 }

@@ -3,9 +3,9 @@ import { join } from "node:path";
 import { compareKeyFileNames, parsePubFile } from "@mobilecoin-ts/account";
 import { decodeText } from "@mobilecoin-ts/documents";
 import { sampleLedger } from "@mobilecoin-ts/ledger";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { writeOutput } from "../../files/output-file.ts";
 import { withEnvironment } from "../../options/environment.ts";
 import { parseSeed } from "../../reference/key-generation.ts";
@@ -63,13 +63,13 @@ async function makeSampleLedger(options: SampleLedgerOptions, terminal: Terminal
     .sort(compareKeyFileNames)
     .map((name) => parsePubFile(new Uint8Array(readFileSync(join(keysDir, name)))));
   if (recipients.length === 0) {
-    throw new CliError(`${keysDir} has no .pub files`, {
+    throw new UserError(`${keysDir} has no .pub files`, {
       advice: "generate them with: mobilecoin sample-keys",
     });
   }
   await using store = LedgerStore.open(outputDir, { create: true });
   if (store.blockCount() > 0n)
-    throw new CliError(`${outputDir} already contains a ledger`, { advice: "choose another directory" });
+    throw new UserError(`${outputDir} already contains a ledger`, { advice: "choose another directory" });
   const ledgerOptions = { recipients, outputsPerRecipient: txs, blockCount: blocks, maxTokenId };
   for (const block of sampleLedger({ ...ledgerOptions, ...(seed === undefined ? {} : { seed }) }))
     store.appendBlock(block);

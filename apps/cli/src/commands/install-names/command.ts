@@ -1,8 +1,8 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { examples } from "../../options/shared-options.ts";
 import { REFERENCE_PROGRAMS } from "../../reference/programs.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
@@ -43,7 +43,7 @@ Names: ${Object.keys(REFERENCE_PROGRAMS).join(", ")}
 function install(names: readonly string[], { to, remove }: InstallOptions, terminal: Terminal): void {
   const unknown = names.find((name) => !Object.hasOwn(REFERENCE_PROGRAMS, name));
   if (unknown !== undefined) {
-    throw new CliError(`unknown reference program "${unknown}"`, {
+    throw new UserError(`unknown reference program "${unknown}"`, {
       advice: "for the list of names, see: mobilecoin install-names --help",
       exitCode: 2,
     });
@@ -61,7 +61,7 @@ function install(names: readonly string[], { to, remove }: InstallOptions, termi
     return;
   }
   if (unrelated.length > 0) {
-    throw new CliError(
+    throw new UserError(
       `${to} contains files that this command did not create: ${unrelated.map(({ name }) => name).join(", ")}`,
       {
         advice: "nothing was written: choose another directory, or list only the programs that you need",
@@ -85,7 +85,7 @@ function contentOf(path: string): string | undefined {
     return readFileSync(path, "latin1");
   } catch (cause) {
     if (cause instanceof Error && "code" in cause && cause.code === "ENOENT") return undefined;
-    throw new CliError(`cannot read ${path}`, { cause, advice: "nothing was changed" });
+    throw new UserError(`cannot read ${path}`, { cause, advice: "nothing was changed" });
   }
 }
 

@@ -1,14 +1,13 @@
 import { decodeText } from "@mobilecoin-ts/documents";
 import { DEFAULT_MERGE_BUCKETS } from "@mobilecoin-ts/ledger";
 import type { StartFrom } from "@mobilecoin-ts/ledger-sync";
+import { archiveUrl, UserError } from "@mobilecoin-ts/operations";
 import { createLogger, type Logger, MetricsRegistry, startAdminServer } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { requireFreeOutput } from "../../files/output-file.ts";
-import { archiveUrl } from "../../network/archive-url.ts";
 import { logOption, withEnvironment } from "../../options/environment.ts";
 import { examples } from "../../options/shared-options.ts";
 import { adminOption } from "../../server/server-options.ts";
@@ -93,11 +92,11 @@ async function distribute(options: DistributionOptions, terminal: CommandContext
   const { openLedgerToRead } = await import("../../terminal/kept-blocks.ts");
   const { startFrom, stateFile, acl, once } = options;
   if (startFrom === "last" && stateFile === undefined) {
-    throw new CliError("--start-from last requires --state-file", { exitCode: 2 });
+    throw new UserError("--start-from last requires --state-file", { exitCode: 2 });
   }
   const destination = archiveUrl(options.dest);
   if (acl !== undefined && !/^s3:/i.test(destination)) {
-    throw new CliError(`--acl applies only to S3 destinations, got ${options.dest}`, { exitCode: 2 });
+    throw new UserError(`--acl applies only to S3 destinations, got ${options.dest}`, { exitCode: 2 });
   }
   if (stateFile !== undefined) requireFreeOutput(stateFile, { isOwn: isStateFile });
   const logger = createLogger({ name: "mc_ledger_distribution", level: options.log });

@@ -1,8 +1,7 @@
+import { archiveUrl, userPath } from "@mobilecoin-ts/operations";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { userPath } from "../../core/user-path.ts";
-import { archiveUrl } from "../../network/archive-url.ts";
 import { collectList, withEnvironment } from "../../options/environment.ts";
 import { parseBlockIndex } from "../../options/shared-options.ts";
 import { printLine } from "../../terminal/terminal.ts";

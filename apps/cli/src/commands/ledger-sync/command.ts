@@ -1,16 +1,15 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Block } from "@mobilecoin-ts/ledger";
 import type { FollowLedgerOptions } from "@mobilecoin-ts/ledger-sync";
+import { UserError, userPath } from "@mobilecoin-ts/operations";
+import type { BlockSources } from "@mobilecoin-ts/operations/chain";
 import { systemClock } from "@mobilecoin-ts/runtime";
 import { describeProgress, ProgressMeter, toProgressJson } from "@mobilecoin-ts/runtime/internal";
 import { createLogger, type Logger } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { userPath } from "../../core/user-path.ts";
-import type { BlockSources } from "../../network/block-sources.ts";
 import { DEFAULT_QUORUM_HELP } from "../../network/quorum-help.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import { proxyOption } from "../../options/proxy-option.ts";
@@ -93,14 +92,14 @@ async function sync(options: SyncOptions, terminal: Terminal): Promise<void> {
 type SyncTask = Omit<FollowLedgerOptions, "signal">;
 
 async function openSources(options: SyncOptions): Promise<BlockSources> {
-  const { archivesOf, openBlockSources, peersOf } = await import("../../network/block-sources.ts");
+  const { archivesOf, openBlockSources, peersOf } = await import("@mobilecoin-ts/operations/chain");
   const { peer, txSourceUrl = [], quorumSet } = options;
   const network =
     options.network === undefined
       ? undefined
       : await (await import("../../network/named-network.ts")).networkNamed(options.network);
   const nodes = peer === undefined ? network && peersOf(network) : { peers: peer };
-  if (nodes === undefined) throw new CliError("either --network or --peer is required", { exitCode: 2 });
+  if (nodes === undefined) throw new UserError("either --network or --peer is required", { exitCode: 2 });
   return openBlockSources({ ...nodes, archives: archivesOf(network, txSourceUrl), quorumSet });
 }
 
@@ -175,7 +174,7 @@ async function syncOnce(task: SyncTask, options: SyncOptions, terminal: Terminal
       if (cause instanceof LedgerSyncError && cause.code === "LedgerMismatch") throw cause;
       const isLocal = cause instanceof LedgerSyncError && cause.code === "DBError";
       const fix = isLocal ? "fix the problem above" : "check the peers and archives named in the log";
-      throw new CliError("could not sync the ledger with the network", {
+      throw new UserError("could not sync the ledger with the network", {
         cause,
         advice: `${describeKeptBlocks(store)}; ${fix}, then run the same command again`,
       });

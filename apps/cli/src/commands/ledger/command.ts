@@ -9,11 +9,10 @@ import {
   verifyChain,
 } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { archiveUrl, UserError } from "@mobilecoin-ts/operations";
 import type { Command } from "commander";
 import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { archiveUrl } from "../../network/archive-url.ts";
 import { describeBlock } from "../../network/describe-block.ts";
 import {
   addDataDirOption,
@@ -63,7 +62,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       );
       progress.done();
       if (summary.blocks === 0) {
-        throw new CliError("there are no blocks to verify: the ledger is empty", {
+        throw new UserError("there are no blocks to verify: the ledger is empty", {
           advice: "check the path, or fill the ledger with: mobilecoin ledger import",
         });
       }
@@ -170,7 +169,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       ).catch((cause) => {
         if (!(cause instanceof LedgerError)) throw cause;
         const count = store.blockCount();
-        throw new CliError(`the import stopped after ${count - before} blocks`, {
+        throw new UserError(`the import stopped after ${count - before} blocks`, {
           cause,
           advice: `${describeKeptBlocks(store)}; fix the problem above or add another archive, then run the same command again`,
         });
@@ -205,7 +204,7 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
       );
       const wasCreated = await runConversion((conversion) => convertLedger(origin, directory, conversion));
       if (!wasCreated) {
-        throw new CliError(`${directory} already contains a ledger`, {
+        throw new UserError(`${directory} already contains a ledger`, {
           advice: "choose a directory that does not exist; nothing was changed",
         });
       }
@@ -223,7 +222,7 @@ interface ConvertOptions {
 
 function requireSingleSource(location: string | undefined, { dataDir }: SharedOptions): void {
   if (location === undefined || dataDir === undefined) return;
-  throw new CliError(`${location} and --data-dir ${dataDir} specify two different sources`, {
+  throw new UserError(`${location} and --data-dir ${dataDir} specify two different sources`, {
     advice: "pass only one of them",
   });
 }
@@ -254,7 +253,7 @@ async function devnetLedgerDirectory(context: CommandContext, options: SharedOpt
   const { hasNetworkPlan, newestLedgerFolder } = await import("@mobilecoin-ts/devnet/access");
   const dataDir = dataDirFor(context, options.dataDir);
   if (!hasNetworkPlan(dataDir)) {
-    throw new CliError(`there is no ledger in ${dataDir}`, {
+    throw new UserError(`there is no ledger in ${dataDir}`, {
       advice: "pass a ledger directory, or create a local network with: mobilecoin devnet",
     });
   }
@@ -273,7 +272,7 @@ async function blockAt(
     return store.blockData(blockSelector === "latest" ? store.latestBlock().index : readIndex(blockSelector));
   }
   if (blockSelector === "latest") {
-    throw new CliError("an archive does not record its latest block", {
+    throw new UserError("an archive does not record its latest block", {
       advice: "specify the block by its index",
     });
   }
@@ -281,7 +280,7 @@ async function blockAt(
     archiveFetcher([archiveUrl(directory)], { mergeBuckets: [] }).block(readIndex(blockSelector), { signal }),
   );
   if (data === undefined)
-    throw new CliError(`block ${blockSelector} was not found in the archive ${directory}`);
+    throw new UserError(`block ${blockSelector} was not found in the archive ${directory}`);
   return data;
 }
 
@@ -314,7 +313,7 @@ async function verify(
   if (first !== undefined && isArchive(first))
     return verifyBlocks(archiveFetcher([archiveUrl(first)]).blocks(0n, { signal }));
   if (first !== undefined && !isLedgerDirectory(first)) {
-    throw new CliError(
+    throw new UserError(
       existsSync(first)
         ? `${first} contains neither a ledger nor an archive`
         : `no such file or directory: ${first}`,
@@ -352,7 +351,7 @@ function isFile(path: string): boolean {
 
 function readIndex(text: string): bigint {
   if (!/^\d{1,20}$/.test(text.trim())) {
-    throw new CliError(`"${text}" is not a valid number of blocks`, {
+    throw new UserError(`"${text}" is not a valid number of blocks`, {
       advice: "expected a non-negative integer",
     });
   }

@@ -9,13 +9,12 @@ import {
   formatLightClientConfig,
   LightClientVerifier,
 } from "@mobilecoin-ts/ledger";
+import { UserError, userPath } from "@mobilecoin-ts/operations";
 import { type TxOut, txOutCodec } from "@mobilecoin-ts/transaction";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { userPath } from "../../core/user-path.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
 import {
@@ -209,7 +208,7 @@ function addVerifyTxOut(lightClient: Command, terminal: Terminal): void {
     const publicKeyHex = bytesToHex(options.publicKey);
     const txOut = data.contents.outputs.find(({ publicKey }) => bytesToHex(publicKey) === publicKeyHex);
     if (txOut === undefined) {
-      throw new CliError(`block ${data.block.index} is valid, but contains no output with this public key`, {
+      throw new UserError(`block ${data.block.index} is valid, but contains no output with this public key`, {
         advice: "check the key and the block index: each output appears in exactly one block",
       });
     }
@@ -286,7 +285,7 @@ function addRelay(lightClient: Command, terminal: Terminal): void {
           const watcher = keep(new WatcherDb(options.watcherDb));
           // A relayer without a reader would lose burns.
           terminal.out.once("error", (cause) =>
-            onFatal(new CliError("the relayer's output is closed", { cause })),
+            onFatal(new UserError("the relayer's output is closed", { cause })),
           );
           const relay = (block: RelayedBlock) =>
             terminal.out.write(`${JSON.stringify(describeRelayed(block))}\n`);

@@ -1,9 +1,8 @@
 import type { BlockData } from "@mobilecoin-ts/ledger";
 import { archiveSource, type ContentsSource } from "@mobilecoin-ts/ledger-sync";
+import { archiveUrl, UserError } from "@mobilecoin-ts/operations";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { archiveUrl } from "../../network/archive-url.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 
 export const NOTHING_CHANGED = "nothing was changed; run the same command again";
@@ -52,7 +51,7 @@ export async function fetchFromAll(
   );
   const found = blocks.filter((block) => block !== undefined);
   if (found.length === 0) {
-    throw new CliError(`no archive has block ${blockIndex}`, {
+    throw new UserError(`no archive has block ${blockIndex}`, {
       advice: "check that the URLs are correct and that the block exists",
     });
   }

@@ -6,9 +6,9 @@ import {
   parseLightClientConfig,
 } from "@mobilecoin-ts/ledger";
 import { defaultQuorumSize, fetchNodeIdentity, grpcBlockSource } from "@mobilecoin-ts/ledger-sync";
+import { UserError } from "@mobilecoin-ts/operations";
+import { readNodeUri } from "@mobilecoin-ts/operations/chain";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
-import { CliError } from "../../core/cli-error.ts";
-import { readNodeUri } from "../../network/node-connection.ts";
 
 /** Returns whether a configuration is exactly as generated, with no manual edits. */
 export function isGeneratedConfig(content: Uint8Array): boolean {
@@ -26,7 +26,7 @@ export function isGeneratedConfig(content: Uint8Array): boolean {
 /**
  * Builds a configuration that requires signatures from the default quorum of the nodes.
  *
- * @throws CliError if a node does not respond or is listed twice
+ * @throws UserError if a node does not respond or is listed twice
  */
 export async function configOfNodes(
   options: {
@@ -46,7 +46,7 @@ export async function configOfNodes(
         return { node, index };
       } catch (cause) {
         signal.throwIfAborted();
-        throw new CliError(`cannot get the key and last block of ${uri}`, {
+        throw new UserError(`cannot get the key and last block of ${uri}`, {
           cause,
           advice: "check that this is the client URI of a consensus node",
         });
@@ -57,7 +57,7 @@ export async function configOfNodes(
   );
   const keys = new Set(responses.map(({ node }) => bytesToHex(node.publicKey)));
   if (keys.size !== responses.length) {
-    throw new CliError("two of the URIs point to nodes with the same key, which would be counted twice", {
+    throw new UserError("two of the URIs point to nodes with the same key, which would be counted twice", {
       advice: "list each node only once",
     });
   }

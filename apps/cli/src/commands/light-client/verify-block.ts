@@ -9,7 +9,7 @@ import {
   type QuorumNode,
   type QuorumSet,
 } from "@mobilecoin-ts/ledger";
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { fetchFromAll, metadataOf, type SourcedBlock, type SourceOptions } from "./fetch-block.ts";
 
@@ -27,7 +27,7 @@ export interface VerifiedBlock {
 /**
  * Fetches a block and verifies that the configured validators signed it.
  *
- * @throws CliError if verification fails or no archive has the block
+ * @throws UserError if verification fails or no archive has the block
  */
 export async function fetchAndVerify(options: SourceOptions, terminal: Terminal): Promise<VerifiedBlock> {
   const config = readConfig(options.lightClientVerifierConfig);
@@ -50,19 +50,19 @@ function nodesOf({ members }: QuorumSet): QuorumNode[] {
   });
 }
 
-/** Reads the configuration of trusted validators. @throws CliError */
+/** Reads the configuration of trusted validators. @throws UserError */
 export function readConfig(file: string): LightClientConfig {
   try {
     return parseLightClientConfig(readTextFile(file), { name: file });
   } catch (cause) {
-    throw new CliError(`cannot read the validators from ${file}`, {
+    throw new UserError(`cannot read the validators from ${file}`, {
       cause,
       advice: "generate the file with: mobilecoin light-client generate-config",
     });
   }
 }
 
-/** Verifies the copies of a block and returns the first. @throws CliError if they differ or have too few signatures */
+/** Verifies the copies of a block and returns the first. @throws UserError if they differ or have too few signatures */
 export function verifyAll(verifier: LightClientVerifier, blocks: readonly SourcedBlock[]): BlockData {
   try {
     verifier.verifyBlockData(blocks.map(({ data }) => data));
@@ -74,12 +74,12 @@ export function verifyAll(verifier: LightClientVerifier, blocks: readonly Source
       return `${url} has ${bytesToHex(block.id)}, ${signer}`;
     });
     if (cause instanceof LedgerError && cause.code === "NoMatchingValidatorSet") {
-      throw new CliError("the configuration has no trusted validator set for this block", {
+      throw new UserError("the configuration has no trusted validator set for this block", {
         cause,
         advice: "lower trusted_validator_set_start_block, or add an entry to historical_validator_sets",
       });
     }
-    throw new CliError("the block failed verification", {
+    throw new UserError("the block failed verification", {
       cause,
       advice: `${ids.join("\n  ")}\n  list an archive for each validator; if the archives disagree, omit an archive only if you know that it is wrong`,
     });

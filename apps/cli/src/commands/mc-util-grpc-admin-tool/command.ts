@@ -1,10 +1,10 @@
 import { createClient } from "@connectrpc/connect";
+import { UserError } from "@mobilecoin-ts/operations";
 import { adminTransport, readAdminToken } from "@mobilecoin-ts/service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
 import { AdminAPI } from "@mobilecoin-ts/wire/gen/admin_pb";
 import type { Command } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { allowOptionsBeforeSubcommand } from "../../options/option-guards.ts";
 import { required, uriOf } from "../../options/service-options.ts";
 import { printLine } from "../../terminal/terminal.ts";
@@ -31,7 +31,7 @@ export function addAdminToolCommand(program: Command, { terminal }: CommandConte
   ): Promise<T> => {
     using transport = adminTransport(uri, readAdminToken());
     return await call(createClient(AdminAPI, transport)).catch((cause: unknown) => {
-      throw new CliError(`the request to ${uri} failed`, { cause });
+      throw new UserError(`the request to ${uri} failed`, { cause });
     });
   };
   add("metrics", "print metrics in the Prometheus format").action(async (options) =>

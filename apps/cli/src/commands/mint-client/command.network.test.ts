@@ -27,12 +27,12 @@ import {
 } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { MemoryReports } from "@mobilecoin-ts/fog/testing";
+import type { OpenNode } from "@mobilecoin-ts/operations/chain";
 import { startServer } from "@mobilecoin-ts/service";
 import type { MintTx } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Command } from "commander";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } from "vitest";
-import type { OpenNode } from "../../network/node-connection.ts";
 import { addMintClientCommands } from "./command.ts";
 
 const NODE = "insecure-mc://localhost:3200/";
@@ -428,7 +428,7 @@ describe("mobilecoin mint-client", () => {
     proposal = { kind: "refused", blockCount: 1n, code: 10, reason: "NoGovernors", detail: 1n };
     const args = ["generate-and-submit-mint-tx", ...atNode, ...mint, "--signing-key", signingKey(1)];
     await expect(run(...args)).rejects.toMatchObject({
-      name: "CliError",
+      name: "UserError",
       exitCode: 10,
       message: expect.stringContaining("NoGovernors (1)"),
       advice: expect.stringContaining("tokens.json"),
@@ -493,7 +493,7 @@ describe("mobilecoin mint-client", () => {
     expect(cryptoBoxOpen(ingressKey, prefix.eFogHint!).subarray(0, 32)).toEqual(withFog.viewPublicKey);
     const other = simulatedSigStruct({ mrEnclave: new Uint8Array(32), productId: 9, securityVersion: 1 });
     await expect(run(...args, "--fog-ingest-enclave-css", write("other.css", other))).rejects.toMatchObject({
-      name: "CliError",
+      name: "UserError",
       message: "cannot get a Fog ingress key for the recipient",
     });
     expect(proposed).toHaveLength(1);
@@ -518,7 +518,7 @@ describe("mobilecoin mint-client", () => {
       signingKey(1),
     ];
     await expect(run(...args, "--recipient", code)).rejects.toMatchObject({
-      name: "CliError",
+      name: "UserError",
       message: expect.stringContaining("uses Fog"),
     });
     await expect(run(...args, "--recipient", recipient.slice(1))).rejects.toThrow("not a valid address code");

@@ -1,7 +1,7 @@
+import { userPath } from "@mobilecoin-ts/operations";
+import type { OpenNode } from "@mobilecoin-ts/operations/chain";
 import { type Command, InvalidArgumentError } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { userPath } from "../../core/user-path.ts";
-import type { OpenNode } from "../../network/node-connection.ts";
 import { collectList, withEnvironment } from "../../options/environment.ts";
 import { rejectRepeatedOptions } from "../../options/option-guards.ts";
 import { addOverwriteOption, examples } from "../../options/shared-options.ts";

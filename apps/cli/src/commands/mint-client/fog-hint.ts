@@ -2,21 +2,21 @@ import type { PublicAddress } from "@mobilecoin-ts/account";
 import type { FogHint } from "@mobilecoin-ts/consensus";
 import { FogError } from "@mobilecoin-ts/fog";
 import { ReportSource } from "@mobilecoin-ts/fog/client";
+import { UserError } from "@mobilecoin-ts/operations";
+import { readRoot, readSignerIdentity } from "@mobilecoin-ts/operations/trust";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { encryptFogHint } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { readRoot, readSignerIdentity } from "../../files/trust-files.ts";
 import type { FogOptions } from "./mint-options.ts";
 
 const TIMEOUT_MS = 30_000;
 
-/** Creates the hint that lets the recipient's Fog service find the minted output. @throws CliError */
+/** Creates the hint that lets the recipient's Fog service find the minted output. @throws UserError */
 export async function fogHintFor(address: PublicAddress, options: FogOptions): Promise<FogHint> {
   const { fogIngestEnclaveCss, attestationRoot, chainId = "" } = options;
   if (fogIngestEnclaveCss === undefined) {
-    throw new CliError("the recipient's address uses Fog, but no trusted ingest enclave was specified", {
+    throw new UserError("the recipient's address uses Fog, but no trusted ingest enclave was specified", {
       advice: "use generate-mint-tx or generate-and-submit-mint-tx with --fog-ingest-enclave-css <file>",
     });
   }
@@ -37,7 +37,7 @@ export async function fogHintFor(address: PublicAddress, options: FogOptions): P
     return { eFogHint: encryptFogHint(ingressPublicKey, address), expiry };
   } catch (cause) {
     if (!(cause instanceof FogError)) throw cause;
-    throw new CliError("cannot get a Fog ingress key for the recipient", {
+    throw new UserError("cannot get a Fog ingress key for the recipient", {
       cause,
       advice: "nothing was minted; the recipient's Fog service may be down or running a different enclave",
     });

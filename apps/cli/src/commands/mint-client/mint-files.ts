@@ -12,18 +12,17 @@ import {
 import { ed25519PublicKey, ed25519VerifyStrict, equalBytes } from "@mobilecoin-ts/crypto";
 import { decodeText } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { CliError } from "../../core/cli-error.ts";
-import { userPath } from "../../core/user-path.ts";
+import { UserError, userPath } from "@mobilecoin-ts/operations";
 import { type OutputRule, writeOutput } from "../../files/output-file.ts";
 
-/** Reads and parses a file. Parse errors include the file name. @throws CliError; DocumentError */
+/** Reads and parses a file. Parse errors include the file name. @throws UserError; DocumentError */
 export function parseFile<T>(path: string, parse: (text: string) => T): T {
   const text = readTextFile(path);
   try {
     return parse(text);
   } catch (cause) {
     if (!(cause instanceof ConsensusError)) throw cause;
-    throw new CliError(`cannot parse ${path}`, { cause, advice: "correct the file" });
+    throw new UserError(`cannot parse ${path}`, { cause, advice: "correct the file" });
   }
 }
 
@@ -41,7 +40,7 @@ export function signatureFile(text: string): string | undefined {
   return isValue ? undefined : userPath(text);
 }
 
-/** Reads a 64-byte signature, either inline or from a file. @throws CliError; DocumentError */
+/** Reads a 64-byte signature, either inline or from a file. @throws UserError; DocumentError */
 export function readSignature(text: string): Uint8Array {
   const file = signatureFile(text);
   return file === undefined ? parseSignature(text) : parseFile(file, parseSignature);
@@ -86,20 +85,20 @@ export function isSignedBy(content: Uint8Array, signingKey: Uint8Array): boolean
   );
 }
 
-/** Parses the recipient's address code. @throws CliError */
+/** Parses the recipient's address code. @throws UserError */
 export function readMintRecipient(code: string): PublicAddress {
   let address: PublicAddress | undefined;
   try {
     address = addressOfPrintable(code.trim());
   } catch (cause) {
     if (!(cause instanceof AccountError)) throw cause;
-    throw new CliError("the recipient is not a valid address code", {
+    throw new UserError("the recipient is not a valid address code", {
       cause,
       advice: "the code may have been truncated: copy it again",
     });
   }
   if (address === undefined) {
-    throw new CliError("the recipient's code does not contain an address", {
+    throw new UserError("the recipient's code does not contain an address", {
       advice: "pass an address code",
     });
   }

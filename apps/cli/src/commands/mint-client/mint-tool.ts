@@ -15,13 +15,13 @@ import {
 import { requireDistinctConfigs } from "@mobilecoin-ts/consensus/internal";
 import { bytesToHex, ed25519VerifyStrict, equalBytes, hexToBytes } from "@mobilecoin-ts/crypto";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
+import { type OpenNode, openNode } from "@mobilecoin-ts/operations/chain";
+import { readPublicKey, readSigningKey } from "@mobilecoin-ts/operations/trust";
 import type { CommandContext } from "../../context/command-context.ts";
 import { confirmSigning } from "../../context/confirm-signing.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
-import { readPublicKey, readSigningKey } from "../../files/key-files.ts";
 import { type OutputRule, requireFreeOutput, writeOutput } from "../../files/output-file.ts";
-import { type OpenNode, openNode } from "../../network/node-connection.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { printResumeNote, type ResumeNote } from "../../wallet/resume-note.ts";
 import { fogHintFor } from "./fog-hint.ts";
@@ -157,10 +157,10 @@ export class MintTool {
 
   async submitFiles(options: SubmitOptions, kind: MintTransaction["kind"]): Promise<void> {
     const [first, ...others] = options.txFile.map(readMintTransaction);
-    if (first === undefined) throw new CliError("there is no transaction file to submit");
+    if (first === undefined) throw new UserError("there is no transaction file to submit");
     for (const [i, transaction] of [first, ...others].entries()) {
       if (transaction.kind === kind) continue;
-      throw new CliError(`${options.txFile[i]} contains a ${transaction.kind}, not a ${kind}`, {
+      throw new UserError(`${options.txFile[i]} contains a ${transaction.kind}, not a ${kind}`, {
         advice: "use submit-mint-tx for mint transactions and submit-mint-config-tx for mint configurations",
       });
     }
@@ -213,7 +213,7 @@ export class MintTool {
     // Another signer may have added a signature during the prompt.
     const transaction = out === txFile ? readMintTransaction(txFile) : reviewed;
     if (!equalBytes(mintTransactionHash(transaction), mintTransactionHash(reviewed))) {
-      throw new CliError(`${txFile} now contains a different transaction`, {
+      throw new UserError(`${txFile} now contains a different transaction`, {
         advice: "nothing was signed; run the command again to review it",
       });
     }
@@ -236,7 +236,7 @@ export class MintTool {
       return;
     }
     if (hash === undefined || signature === undefined) {
-      throw new CliError("there is nothing to check", {
+      throw new UserError("there is nothing to check", {
         advice: "pass --tx-file, or --hash and --signature",
         exitCode: 2,
       });
@@ -246,7 +246,7 @@ export class MintTool {
       (key) => !ed25519VerifyStrict(readPublicKey(key), signed, signatureBytes),
     );
     if (nonSigner !== undefined)
-      throw new CliError(`the signature was not created by ${nonSigner}, or is for a different hash`);
+      throw new UserError(`the signature was not created by ${nonSigner}, or is for a different hash`);
     printLine(this.#terminal, "signature Ok");
   }
 
@@ -266,7 +266,7 @@ export class MintTool {
       printLine(this.#terminal, `signature from an unknown key: ${bytesToHex(signature)}`);
     }
     if (missing.length === 0) return;
-    throw new CliError(`${missing.length} of ${keys.length} keys have not signed the transaction`, {
+    throw new UserError(`${missing.length} of ${keys.length} keys have not signed the transaction`, {
       advice: "add their signatures with: mobilecoin mint-client sign",
     });
   }
@@ -303,7 +303,7 @@ export class MintTool {
       return;
     }
     const detail = proposal.detail === undefined ? "" : ` (${proposal.detail})`;
-    throw new CliError(`the node ${uri} rejected the transaction: ${proposal.reason}${detail}`, {
+    throw new UserError(`the node ${uri} rejected the transaction: ${proposal.reason}${detail}`, {
       exitCode: proposal.code,
       advice: adviceFor(proposal.reason),
     });

@@ -1,9 +1,9 @@
 import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
 import { type MintTransaction, mintTransactionHash } from "@mobilecoin-ts/consensus";
 import { bytesToHex, equalBytes, type SignerSet } from "@mobilecoin-ts/crypto";
+import { UserError } from "@mobilecoin-ts/operations";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { MintConfigTxPrefix, MintTxPrefix } from "@mobilecoin-ts/transaction";
-import { CliError } from "../../core/cli-error.ts";
 import { tableLines } from "../../terminal/terminal.ts";
 
 /** The facts that a signer needs to compare a transaction with the order for it. */
@@ -16,7 +16,7 @@ interface MintReview {
 /**
  * Describes a transaction. A mint records only the two keys of a Fog address, so that address must be passed in.
  *
- * @throws CliError if the transaction is not a mint to `expected`
+ * @throws UserError if the transaction is not a mint to `expected`
  */
 export function reviewMint(transaction: MintTransaction, expected: PublicAddress | undefined): MintReview {
   const { tokenId, tombstoneBlock } = transaction.tx.prefix;
@@ -71,8 +71,8 @@ function findRecipient(prefix: MintTxPrefix, expected: PublicAddress | undefined
   return expected;
 }
 
-function wrongRecipient(problem: string): CliError {
-  return new CliError(problem, { advice: "do not sign it; request a new file that matches the order" });
+function wrongRecipient(problem: string): UserError {
+  return new UserError(problem, { advice: "do not sign it; request a new file that matches the order" });
 }
 
 function describeConfigs({ tokenId, configs, totalMintLimit }: MintConfigTxPrefix): string[][] {

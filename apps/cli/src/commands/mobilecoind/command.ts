@@ -1,8 +1,7 @@
+import { UserError, userPath } from "@mobilecoin-ts/operations";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
-import { userPath } from "../../core/user-path.ts";
 import { DEFAULT_QUORUM_HELP } from "../../network/quorum-help.ts";
 import { networkOption, pinEnclavesOption, trustedNetwork } from "../../network/trusted-network.ts";
 import { collectList, logOption, withEnvironment } from "../../options/environment.ts";
@@ -143,8 +142,7 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
   const { copyOriginLedger } = await import("@mobilecoin-ts/ledger-store");
   const { startMobilecoindService } = await import("@mobilecoin-ts/wallet-service");
   const { requireApiKey } = await import("@mobilecoin-ts/wallet-service/internal");
-  const { watchArchives } = await import("../../network/archive-watcher.ts");
-  const { archivesOf } = await import("../../network/block-sources.ts");
+  const { watchArchives, archivesOf } = await import("@mobilecoin-ts/operations/chain");
   const { openNetworkSource } = await import("../../network/network-source.ts");
   const { OfflineLedger } = await import("../../network/offline-ledger.ts");
   const { warnIfSyncUnfinished } = await import("../../terminal/kept-blocks.ts");
@@ -218,11 +216,11 @@ async function run(options: MobilecoindOptions, print: (line: string) => void): 
 
 /**
  * Checks the dependencies between options, as the reference implementation does.
- * @throws CliError if a combination is invalid
+ * @throws UserError if a combination is invalid
  */
 function validateOptionCombinations(options: MobilecoindOptions): void {
   const fail = (message: string): never => {
-    throw new CliError(message, { exitCode: 2 });
+    throw new UserError(message, { exitCode: 2 });
   };
   if ((options.mobilecoindDb === undefined) !== (options.listenUri === undefined)) {
     fail("the API requires both --mobilecoind-db and --listen-uri");

@@ -1,7 +1,6 @@
+import { UserError, userPath } from "@mobilecoin-ts/operations";
+import { describeFog, readIdentities, readRoot } from "@mobilecoin-ts/operations/trust";
 import { formatNetwork, type Network, parseNetwork, type Token } from "@mobilecoin-ts/sdk";
-import { CliError } from "../../core/cli-error.ts";
-import { userPath } from "../../core/user-path.ts";
-import { describeFog, readIdentities, readRoot } from "../../files/trust-files.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 
 export interface DescribeOptions {
@@ -20,12 +19,12 @@ export interface DescribeOptions {
 /**
  * Prints the network description that wallets use, built from the operators' files.
  *
- * @throws CliError; SdkError if wallets would reject the description
+ * @throws UserError; SdkError if wallets would reject the description
  */
 export async function describeNetwork(terminal: Terminal, options: DescribeOptions): Promise<void> {
   const { fogReport, fogAuthority, trustedIdentities, developmentRoot } = options;
   if ((fogReport === undefined) !== (fogAuthority === undefined)) {
-    throw new CliError("--fog-report and --fog-authority must be used together", {
+    throw new UserError("--fog-report and --fog-authority must be used together", {
       advice: "pass both options or neither, because a Fog address needs the report server and its authority",
       exitCode: 2,
     });

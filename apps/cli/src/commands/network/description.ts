@@ -15,9 +15,9 @@ import {
   withDefault,
 } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { readPublicKey } from "@mobilecoin-ts/operations/trust";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { ServiceUri } from "@mobilecoin-ts/wire";
-import { readPublicKey } from "../../files/key-files.ts";
 
 export interface DescribedNode {
   readonly name: string;
@@ -44,7 +44,7 @@ export interface NetworkDescription {
   readonly tokens: readonly DescribedToken[];
 }
 
-/** Reads a network description. @throws DocumentError with the position of the problem; CliError for an invalid key */
+/** Reads a network description. @throws DocumentError with the position of the problem; UserError for an invalid key */
 export function readDescription(file: string): NetworkDescription {
   const schema = descriptionSchema(dirname(resolve(file)));
   const { threshold, ...network } = readToml(readTextFile(file), schema, { name: file, strict: true });

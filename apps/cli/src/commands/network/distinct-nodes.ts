@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { DescribedNode } from "./description.ts";
 
 /** The fields that must be unique, each with the form in which its values are compared. */
@@ -30,7 +30,7 @@ const UNIQUE_FIELDS: readonly {
   },
 ];
 
-/** Checks that no two nodes share a name, key or address. @throws CliError that names both nodes */
+/** Checks that no two nodes share a name, key or address. @throws UserError that names both nodes */
 export function requireDistinctNodes(file: string, nodes: readonly DescribedNode[]): void {
   for (const { field, normalize, advice } of UNIQUE_FIELDS) {
     const seen = new Map<string, string>();
@@ -38,7 +38,7 @@ export function requireDistinctNodes(file: string, nodes: readonly DescribedNode
       const [value, label] = [normalize(node), `node ${index + 1} ("${node.name}")`];
       const earlier = seen.get(value);
       if (earlier !== undefined)
-        throw new CliError(`${file}: ${earlier} and ${label} have the same ${field}, ${value}`, { advice });
+        throw new UserError(`${file}: ${earlier} and ${label} have the same ${field}, ${value}`, { advice });
       seen.set(value, label);
     }
   }

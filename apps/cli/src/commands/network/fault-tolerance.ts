@@ -1,5 +1,5 @@
+import { describeQuorumSplit } from "@mobilecoin-ts/operations/validator";
 import { analyzeQuorumOverlap } from "@mobilecoin-ts/scp/internal";
-import { describeQuorumSplit } from "../../network/quorum-split.ts";
 import type { NetworkDescription } from "./description.ts";
 
 /** Returns the lines that state how many nodes may fail, or that warn of a threshold that allows a fork. */

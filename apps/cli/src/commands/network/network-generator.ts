@@ -25,11 +25,10 @@ import { decodeText } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { newOriginBlock } from "@mobilecoin-ts/ledger";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
+import { UserError, userPath } from "@mobilecoin-ts/operations";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { pathExists } from "@mobilecoin-ts/runtime/files";
 import { DEFAULT_FEE_MAP, governorsMapDigest } from "@mobilecoin-ts/transaction";
-import { CliError } from "../../core/cli-error.ts";
-import { userPath } from "../../core/user-path.ts";
 import { createSecretFile, writeOutput } from "../../files/output-file.ts";
 import { printLine, type Terminal } from "../../terminal/terminal.ts";
 import { type DescribedNode, type NetworkDescription, readDescription } from "./description.ts";
@@ -73,7 +72,7 @@ export class NetworkGenerator {
     const addresses = recipients.map(readAddress);
     await using store = LedgerStore.open(ledger, { create: true });
     if (store.blockCount() > 0n) {
-      throw new CliError(`${ledger} already contains a ledger`, {
+      throw new UserError(`${ledger} already contains a ledger`, {
         advice: "choose another directory; nothing was changed",
       });
     }
@@ -171,9 +170,9 @@ function readAddress(text: string): PublicAddress {
     const content = readPrintable(text);
     if (content.kind === "publicAddress") return content.address;
   } catch (cause) {
-    throw new CliError(`${text} is not a valid address: ${reasonOf(cause)}`, { advice: ADDRESS_ADVICE });
+    throw new UserError(`${text} is not a valid address: ${reasonOf(cause)}`, { advice: ADDRESS_ADVICE });
   }
-  throw new CliError(`${text} is not an address`, { advice: ADDRESS_ADVICE });
+  throw new UserError(`${text} is not an address`, { advice: ADDRESS_ADVICE });
 }
 
 const ADDRESS_ADVICE =

@@ -22,7 +22,7 @@ type Row = Pick<PlannedRow, "number" | "to" | "amount"> & {
 /**
  * Checks the token and the Fog key of each row that needs a new payment, with one query for each Fog.
  *
- * @throws CliError that names the rows that cannot be paid. SdkError `FogKeyUnavailable` if the account's own Fog fails.
+ * @throws UserError that names the rows that cannot be paid. SdkError `FogKeyUnavailable` if the account's own Fog fails.
  */
 export async function requirePayable(
   { wallet, access, signal }: Session,

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
+import { UserError } from "@mobilecoin-ts/operations";
 import { readOutcome, SdkError } from "@mobilecoin-ts/sdk";
-import { CliError } from "../../core/cli-error.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { Progress } from "../../terminal/progress.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
@@ -35,7 +35,7 @@ interface Payout {
  * Pays the remaining rows and updates `results`. Each payment is confirmed before the next one starts, so one output can
  * fund them all. Rows with an open payment go first, because they hold inputs.
  *
- * @throws CliError at the first row that is not confirmed.
+ * @throws UserError at the first row that is not confirmed.
  */
 export async function payRows(payout: Payout): Promise<void> {
   const { session, results, options } = payout;
@@ -65,11 +65,11 @@ export async function payRows(payout: Payout): Promise<void> {
       results.set(row, { ...(await describeResult(row, payment)), alreadyPaid });
     } catch (cause) {
       await recordFailure(payout, row, cause);
-      if (cause instanceof CliError) throw cause;
+      if (cause instanceof UserError) throw cause;
       const isUnpaid = results.get(row)?.status === "unpaid";
       const outcome = isUnpaid ? "was not paid" : "is not confirmed, and may be paid";
       const remedy = isUnpaid ? explainUnpayable(cause)?.remedy : undefined;
-      throw new CliError(`the payout stopped, because row ${row.number} ${outcome}`, {
+      throw new UserError(`the payout stopped, because row ${row.number} ${outcome}`, {
         cause: formatFees(cause, row.amount.tokenId, session.network),
         advice: `${remedy === undefined ? suggestMerge(cause, options) : `${remedy}; then `}${RESUME}`,
       });
@@ -98,7 +98,7 @@ async function payRow(
   }
 }
 
-/** Updates the results after a row has failed. @throws CliError if the row conflicts with the run's other payments. */
+/** Updates the results after a row has failed. @throws UserError if the row conflicts with the run's other payments. */
 async function recordFailure(
   { session: { wallet }, payments, results }: Payout,
   row: PlannedRow,

@@ -5,12 +5,12 @@
  */
 
 import { setImmediate } from "node:timers/promises";
+import { UserError } from "@mobilecoin-ts/operations";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { formatAmount, type OpenWallet, type Payment, type PayOptions } from "@mobilecoin-ts/sdk";
 import { PayoutKeys, readIntentId } from "@mobilecoin-ts/sdk/internal";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { blockVersion, supports } from "@mobilecoin-ts/transaction";
-import { CliError } from "../../core/cli-error.ts";
 import { Progress } from "../../terminal/progress.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
 import type { PayoutRow } from "./read-list.ts";
@@ -40,7 +40,7 @@ export interface PayoutPlan {
 /**
  * Finds the earlier payment of each row, without sending anything.
  *
- * @throws CliError if a row has changed since it was paid, or may have been paid under another identity or in a block
+ * @throws UserError if a row has changed since it was paid, or may have been paid under another identity or in a block
  * that the wallet lacks.
  */
 export async function planPayout(
@@ -53,7 +53,7 @@ export async function planPayout(
     !supports(blockVersion(network.blockVersion), "encryptedMemos") &&
     list.some(({ id }) => id !== undefined)
   ) {
-    throw new CliError(
+    throw new UserError(
       `block version ${network.blockVersion} has no memos, so a paid row whose id has changed would be paid again`,
       { advice: "remove the id column, so that rows are identified by address and token" },
     );
@@ -94,7 +94,7 @@ export async function planPayout(
   }
   const remaining = rows.filter(({ earlier }) => earlier?.outcome !== "paid");
   if (remaining.length > 0 && wallet.coverage.hasMissingRecords) {
-    throw new CliError("Fog is missing one of the account's outputs, which may show that a row is paid", {
+    throw new UserError("Fog is missing one of the account's outputs, which may show that a row is paid", {
       advice: "repeat the command with --ledger-db; this command sent no new payment",
     });
   }
@@ -120,7 +120,7 @@ async function requireSynced(wallet: OpenWallet, blockCount: bigint, signal: Abo
     await wallet.sync({ signal });
   }
   if (wallet.blockCount >= blockCount) return;
-  throw new CliError(
+  throw new UserError(
     `the wallet has only ${wallet.blockCount} of the network's ${blockCount} blocks, so it cannot determine which rows are paid`,
     {
       advice:

@@ -2,8 +2,9 @@
  * Maps a header's cells to the columns of a payout. Only standard headings and those that the user names are used: a
  * guessed id column would change the idempotency keys of a run that has already started.
  */
+
+import { UserError } from "@mobilecoin-ts/operations";
 import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../../core/cli-error.ts";
 import { containsAddress } from "./find-addresses.ts";
 import { findHeadingUnits } from "./heading-units.ts";
 import { NEVER_CONVERTS, quoteCell } from "./row-problems.ts";
@@ -49,7 +50,7 @@ export function findFirstColumn(headings: readonly string[], column: Column, opt
   return headings.findIndex((heading) => listMeanings(heading, options).includes(column));
 }
 
-/** Reads a row that satisfies `isHeader`. @throws CliError if a heading is ambiguous, or the amounts' unit is not a token. */
+/** Reads a row that satisfies `isHeader`. @throws UserError if a heading is ambiguous, or the amounts' unit is not a token. */
 export function readHeader(
   headings: readonly string[],
   row: number,
@@ -68,7 +69,7 @@ export function explainMissingHeader(
   rows: readonly (readonly string[])[],
   options: ColumnOptions,
   network: TokenSource,
-): CliError {
+): UserError {
   const listFilled = (cells: readonly string[]) => cells.filter((cell) => cell !== "");
   const score = (cells: readonly string[]) =>
     listFilled(cells).length + COLUMNS.filter((column) => findLikely(cells, column)).length;
@@ -83,7 +84,7 @@ export function explainMissingHeader(
   // A file without addresses may be a recovery phrase or a key file that was passed by mistake.
   const hasAddress = rows.flat().some(containsAddress);
   if (headings.length === 0 || !hasAddress) {
-    return new CliError(problem, {
+    return new UserError(problem, {
       advice:
         "add a header row such as id,address,amount at the top, or specify its headings with --address-column and --amount-column; separate the cells with commas, semicolons or tabs",
     });
@@ -102,7 +103,7 @@ export function explainMissingHeader(
         findLikely(column === "amount" ? payable : headings, column),
     ),
   );
-  return new CliError(
+  return new UserError(
     `${problem}; found ${headings.slice(0, MAX_SHOWN_HEADINGS).map(quoteCell).join(", ")}`,
     {
       advice: `specify the headings to use, for example with ${flags.join(" ")}`,
@@ -164,7 +165,7 @@ function findColumn(
   const [match] = matches;
   if (match === undefined) return undefined;
   if (matches.length > 1) {
-    throw new CliError(
+    throw new UserError(
       `row ${row}: expected one ${column} column, got ${matches.map(quoteCell).join(" and ")}`,
       {
         advice: `rename or delete the columns that the payout must ignore, or select one with --${column}-column`,
@@ -173,14 +174,14 @@ function findColumn(
   }
   const meanings = listMeanings(match, options).filter((meaning) => meaning !== "name");
   if (meanings.length > 1) {
-    throw new CliError(`the column ${quoteCell(match)} cannot be both the ${meanings.join(" and the ")}`, {
+    throw new UserError(`the column ${quoteCell(match)} cannot be both the ${meanings.join(" and the ")}`, {
       advice: "pass a different heading to each column option",
     });
   }
   return headings.indexOf(match);
 }
 
-/** Returns the tokens in the heading of the amounts. @throws CliError if it may have any other unit. */
+/** Returns the tokens in the heading of the amounts. @throws UserError if it may have any other unit. */
 function readTokens(
   heading: string,
   row: number,
@@ -193,7 +194,7 @@ function readTokens(
   const units = findHeadingUnits(heading, network);
   const other = units.find(({ kind }) => kind !== "token");
   if (other !== undefined) {
-    throw new CliError(
+    throw new UserError(
       `row ${row}: the heading of the amounts contains ${quoteCell(other.text)}, which is not a token; expected MOB, eUSD or a symbol that the network lists`,
       {
         advice: `${NEVER_CONVERTS}; if that is their unit, convert them to a token and write that token instead; only if it is not, remove that text`,
@@ -201,7 +202,7 @@ function readTokens(
     );
   }
   if (suffix !== undefined && options.amountColumn === undefined) {
-    throw new CliError(`row ${row}: the heading of the amounts has the extra text ${quoteCell(suffix)}`, {
+    throw new UserError(`row ${row}: the heading of the amounts has the extra text ${quoteCell(suffix)}`, {
       advice: `if this column has the amounts to pay, add ${formatFlag("amount", heading)}`,
     });
   }

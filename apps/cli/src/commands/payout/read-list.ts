@@ -4,9 +4,9 @@ import { createReadStream } from "node:fs";
 import { buffer } from "node:stream/consumers";
 import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { UserError } from "@mobilecoin-ts/operations";
 import { type Amount, SdkError, type Token } from "@mobilecoin-ts/sdk";
 import { findUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../../core/cli-error.ts";
 import { resolveToken } from "../../wallet/token-option.ts";
 import { type DecimalSeparator, readAmount, splitUnit } from "./read-amount.ts";
 import { type Column, suggestIdOption } from "./read-header.ts";
@@ -48,29 +48,29 @@ export interface PayoutList {
   readonly idOption: string | undefined;
 }
 
-/** Reads a list from a file. Throws the same errors as `parseList`, or a CliError if the file is too large or unreadable. */
+/** Reads a list from a file. Throws the same errors as `parseList`, or a UserError if the file is too large or unreadable. */
 export async function readList(
   path: string,
   options: ListOptions,
   network?: TokenSource,
 ): Promise<PayoutList> {
   const bytes = await buffer(createReadStream(path, { end: MAX_BYTES })).catch((cause: unknown) => {
-    throw new CliError(`cannot read ${path}`, { cause, advice: "pass the path of a CSV file" });
+    throw new UserError(`cannot read ${path}`, { cause, advice: "pass the path of a CSV file" });
   });
   if (bytes.length > MAX_BYTES) {
-    throw new CliError(`${path} is larger than ${MAX_BYTES / 2 ** 20} MiB`, {
+    throw new UserError(`${path} is larger than ${MAX_BYTES / 2 ** 20} MiB`, {
       advice: "split it into several files, and pay each with its own run name",
     });
   }
   return parseList(bytes, options, network);
 }
 
-/** Returns the rows of a list. @throws CliError that names the invalid rows. */
+/** Returns the rows of a list. @throws UserError that names the invalid rows. */
 export function parseList(bytes: Uint8Array, options: ListOptions = {}, network?: TokenSource): PayoutList {
   const table = readTable(bytes, options, network);
   const idOption = suggestIdOption(table);
   if (table.rows.length === 0) {
-    throw new CliError("the file has no rows below its header", { advice: "add one row for each payment" });
+    throw new UserError("the file has no rows below its header", { advice: "add one row for each payment" });
   }
 
   const selected = resolveToken(options.token, network);

@@ -1,9 +1,9 @@
 /** Finds the table in a CSV file, whatever separator a spreadsheet has saved it with. */
 
 import { DocumentError, decodeText } from "@mobilecoin-ts/documents";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { CsvError, parse } from "csv-parse/sync";
-import { CliError } from "../../core/cli-error.ts";
 import { type ColumnOptions, explainMissingHeader, isHeader, readHeader } from "./read-header.ts";
 import type { Table, TableRow } from "./table.ts";
 import { rejectAddressesAbove, rejectAddressesBeside } from "./unpaid-addresses.ts";
@@ -24,7 +24,7 @@ export interface TableOptions extends ColumnOptions {
 /**
  * Returns the table in a file.
  *
- * @throws CliError if the text or its quotes are invalid, there is no header, it has too many rows, or a recipient is
+ * @throws UserError if the text or its quotes are invalid, there is no header, it has too many rows, or a recipient is
  * outside the table.
  */
 export function readTable(bytes: Uint8Array, options: TableOptions, network: TokenSource): Table {
@@ -49,13 +49,13 @@ export function readTable(bytes: Uint8Array, options: TableOptions, network: Tok
   throw explainMissingHeader(candidates, options, network);
 }
 
-/** Returns a list's text. @throws CliError that names the first line that is invalid in its encoding. */
+/** Returns a list's text. @throws UserError that names the first line that is invalid in its encoding. */
 function decode(bytes: Uint8Array, { encoding }: TableOptions): string {
   try {
     return decodeText(bytes, { encoding });
   } catch (error) {
     if (!(error instanceof DocumentError)) throw error;
-    throw new CliError(
+    throw new UserError(
       `line ${error.place.line}: the file is not valid ${encoding ?? "UTF-8"} text, so it has another encoding, is damaged, or is not a CSV file`,
       {
         advice:
@@ -103,7 +103,7 @@ function readRows(text: string, delimiter: string, headerRow: number): readonly 
     number++;
     if (cells.some((cell) => cell !== "")) rows.push({ number, cells });
     if (rows.length <= MAX_ROWS) return null;
-    throw new CliError(`the file has more than ${MAX_ROWS} rows`, {
+    throw new UserError(`the file has more than ${MAX_ROWS} rows`, {
       advice: "split it into several files, and pay each with its own run name",
     });
   };
@@ -117,7 +117,7 @@ function readRows(text: string, delimiter: string, headerRow: number): readonly 
     });
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
-    throw new CliError(`row ${number + 1}: a quotation mark is misplaced or not closed`, {
+    throw new UserError(`row ${number + 1}: a quotation mark is misplaced or not closed`, {
       advice:
         'enclose the whole cell in quotation marks, and double those inside it, as in "Ann ""Annie"" Lee"',
     });

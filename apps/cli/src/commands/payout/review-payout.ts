@@ -1,6 +1,6 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../../core/cli-error.ts";
 import { tableLines } from "../../terminal/terminal.ts";
 import { parseAmountOption, resolveToken } from "../../wallet/token-option.ts";
 import type { WalletSession } from "../../wallet/wallet-session.ts";
@@ -51,7 +51,7 @@ export async function sumTotals(
   return totals;
 }
 
-/** Checks the totals against the balances and `--max-fee`. @throws CliError if the payout cannot be completed. */
+/** Checks the totals against the balances and `--max-fee`. @throws UserError if the payout cannot be completed. */
 export function requireAffordable(
   totals: readonly TokenTotal[],
   { maxFee, token }: { readonly maxFee?: string; readonly token?: bigint | string },
@@ -62,12 +62,12 @@ export function requireAffordable(
     const format = (value: bigint) => formatTokenAmount(value, tokenId, network);
     const limit = maxFee === undefined ? feePerRow : parseAmountOption(maxFee, tokenId, selected, network);
     if (feePerRow > limit) {
-      throw new CliError(`the fee is ${format(feePerRow)} per row, but --max-fee is ${format(limit)}`, {
+      throw new UserError(`the fee is ${format(feePerRow)} per row, but --max-fee is ${format(limit)}`, {
         advice: `raise --max-fee or retry later, with the same run name; ${NOT_SENT}`,
       });
     }
     if (amount + fees > balance) {
-      throw new CliError(
+      throw new UserError(
         `insufficient funds: the remaining rows need ${format(amount + fees)} including fees, but the balance is ${format(balance)}`,
         { advice: `add funds, and repeat the command with the same run name; ${NOT_SENT}` },
       );
@@ -75,12 +75,12 @@ export function requireAffordable(
   }
 }
 
-/** Checks a plan whose warnings no person reads. @throws CliError if it is likely to repeat earlier payments. */
+/** Checks a plan whose warnings no person reads. @throws UserError if it is likely to repeat earlier payments. */
 export function rejectRepeats({ rows, repeated, unlistedPayments }: PayoutPlan): void {
   // A payment without an age is open, or is in a block without a timestamp.
   const recent = [...repeated].filter(([, { ageMs = 0 }]) => ageMs < REPEAT_MS).map(([{ number }]) => number);
   if (recent.length > 0) {
-    throw new CliError(
+    throw new UserError(
       `${formatRows(recent)} would repeat what another run is paying, or may have paid in the last two days`,
       {
         advice: `to resume that payout, pass its name to --run; to pay again on purpose, add --allow-repeats; ${NOT_SENT}`,
@@ -92,7 +92,7 @@ export function rejectRepeats({ rows, repeated, unlistedPayments }: PayoutPlan):
     ({ id, earlier }) => id === undefined && (earlier?.outcome ?? "unpaid") === "unpaid",
   );
   if (added.length > 0 && unlistedPayments > 0) {
-    throw new CliError(
+    throw new UserError(
       `${formatRows(added.map(({ number }) => number))} may already be paid at another address, because the file has no ids, and a payment of this run matches no row`,
       {
         advice: `restore the rows that were edited or deleted; to pay the new rows anyway, add --allow-repeats; ${NOT_SENT}`,

@@ -1,7 +1,8 @@
 /** Explains why a row conflicts with the earlier payments of its run. */
+
+import { UserError } from "@mobilecoin-ts/operations";
 import { formatAmount, type OpenWallet, type Payment, SdkError } from "@mobilecoin-ts/sdk";
 import { readKeyRejection, readStoredOutcome } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../../core/cli-error.ts";
 import { isCancelRequested } from "../../wallet/payment-failure.ts";
 import type { KeyedRow, RunPayments, Transfer } from "./run-payments.ts";
 
@@ -46,7 +47,7 @@ function describeTransfer({ value, tokenId, blockIndex }: Transfer): string {
 /**
  * Describes a conflict over a row's idempotency key. Returns undefined for any other error.
  *
- * @throws CliError if the run has a payment that the wallet has not found.
+ * @throws UserError if the run has a payment that the wallet has not found.
  */
 export async function explainConflict(
   wallet: OpenWallet,
@@ -83,12 +84,12 @@ export async function explainConflict(
     : `this run has already ${verb} ${before} for the row, but its amount is now ${now}`;
 }
 
-function describeUnscanned({ coverage }: OpenWallet, blockIndex: bigint): CliError {
+function describeUnscanned({ coverage }: OpenWallet, blockIndex: bigint): UserError {
   const advice =
     coverage.kind === "fromBlock"
       ? "repeat the command with an earlier --since, or with --since all"
       : "repeat the command where the run was paid, or with --ledger-db, because Fog does not deliver that payment";
-  return new CliError(
+  return new UserError(
     `block ${blockIndex} has a payment of this run that the wallet has not found, so it cannot determine which rows are paid`,
     { advice },
   );

@@ -1,4 +1,4 @@
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 
 const MAX_SHOWN = 20;
 
@@ -24,12 +24,12 @@ export function formatRows(numbers: readonly number[]): string {
   return `${numbers.length === 1 ? "row" : "rows"} ${text}`;
 }
 
-/** Throws one CliError that lists the first problems and the others' rows, if there are any. */
+/** Throws one UserError that lists the first problems and the others' rows, if there are any. */
 export function rejectProblems(problems: readonly string[], advice: string): void {
   if (problems.length === 0) return;
   const rest = problems.slice(MAX_SHOWN);
   const rows = rest.flatMap((problem) => /^row (\d+):/.exec(problem)?.[1] ?? []).map(Number);
   const place = rows.length > 0 ? `, in ${formatRows(rows)}` : "";
   const hidden = rest.length > 0 ? [`and ${rest.length} more problems${place}`] : [];
-  throw new CliError([...problems.slice(0, MAX_SHOWN), ...hidden].join("\n"), { advice });
+  throw new UserError([...problems.slice(0, MAX_SHOWN), ...hidden].join("\n"), { advice });
 }

@@ -4,9 +4,9 @@
  * a file that has no title and no unknown column.
  */
 
+import { UserError } from "@mobilecoin-ts/operations";
 import type { Token } from "@mobilecoin-ts/sdk";
 import { findUnit, getDefaultUnit, type TokenSource } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../../core/cli-error.ts";
 import { fold } from "./label-words.ts";
 import { readToken } from "./read-amount.ts";
 import { formatRows, NEVER_CONVERTS, quoteCell, RowError } from "./row-problems.ts";
@@ -50,21 +50,21 @@ export function findUnreadText({ title, headings, columns, rows }: Table): strin
 }
 
 /** Returns the error for the rows that have no token. `unreadText` is the result of `findUnreadText`. */
-export function explainMissingToken(rows: readonly number[], unreadText: string | undefined): CliError {
+export function explainMissingToken(rows: readonly number[], unreadText: string | undefined): UserError {
   const problem = `${formatRows(rows)}: the token is missing`;
   const remedy = `${NEVER_CONVERTS}, so check that they are in a token such as MOB or eUSD; then state it in their heading, as in "amount (MOB)", in a column "token", or after each amount`;
   return unreadText === undefined
-    ? new CliError(problem, { advice: `${remedy}, or pass --token; this command sent nothing` })
-    : new CliError(`${problem}, and --token is not enough, because ${unreadText} could state another unit`, {
+    ? new UserError(problem, { advice: `${remedy}, or pass --token; this command sent nothing` })
+    : new UserError(`${problem}, and --token is not enough, because ${unreadText} could state another unit`, {
         advice: `${remedy}; this command sent nothing`,
       });
 }
 
-/** Checks `--token` against the heading of the amounts. @throws CliError if they name different tokens. */
+/** Checks `--token` against the heading of the amounts. @throws UserError if they name different tokens. */
 export function requireSameHeading({ tokens }: Table, selected: Token, network: TokenSource): void {
   const other = tokens.find((name) => findUnit(name, network)?.id !== selected.id);
   if (other === undefined) return;
-  throw new CliError(
+  throw new UserError(
     `the heading of the amounts states ${quoteCell(other)}, but --token is ${selected.symbol}`,
     { advice: `${NEVER_CONVERTS}; correct the heading, or remove --token; this command sent nothing` },
   );

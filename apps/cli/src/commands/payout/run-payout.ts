@@ -1,5 +1,5 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { requireFreeOutput, requireWritableOutput, writeOutput } from "../../files/output-file.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { confirm } from "../../terminal/confirm.ts";
@@ -63,7 +63,7 @@ export async function runPayout(
       totals.length > 0 &&
       !(await confirm(terminal, "Send these payments?", session.signal))
     ) {
-      throw new CliError("the payout was not confirmed", { advice: NOT_SENT });
+      throw new UserError("the payout was not confirmed", { advice: NOT_SENT });
     }
 
     const results = new Map<PlannedRow, RowResult>();

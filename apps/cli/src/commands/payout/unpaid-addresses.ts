@@ -22,7 +22,7 @@ const NON_AMOUNT_HEADINGS =
 
 const NAME_HEADINGS = /name|nom|who|user|recipient|payee|employee|member/i;
 
-/** Checks the rows up to and including the header. @throws CliError that names each one with an address. */
+/** Checks the rows up to and including the header. @throws UserError that names each one with an address. */
 export function rejectAddressesAbove(title: readonly TableRow[], header: TableRow): void {
   rejectProblems(
     [...title, header]
@@ -35,7 +35,7 @@ export function rejectAddressesAbove(title: readonly TableRow[], header: TableRo
   );
 }
 
-/** Checks the cells outside the address column. @throws CliError that names each row with another recipient. */
+/** Checks the cells outside the address column. @throws UserError that names each row with another recipient. */
 export function rejectAddressesBeside(
   headings: readonly string[],
   rows: readonly TableRow[],

@@ -1,9 +1,9 @@
 import type { FogTrust, FogUris } from "@mobilecoin-ts/devnet/access";
+import { readIdentities, readRoot } from "@mobilecoin-ts/operations/trust";
 import { createLogger, gracefulRun, startServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, Option } from "commander";
 import { type CommandContext, dataDirFor } from "../../context/command-context.ts";
-import { readIdentities, readRoot } from "../../files/trust-files.ts";
 import { fogUrisOf } from "../../network/fog-uris.ts";
 import { logOption } from "../../options/environment.ts";
 import { uriOf } from "../../options/service-options.ts";
@@ -90,7 +90,7 @@ async function trustOf(
 /**
  * Derives the view and ledger URIs from the single Fog URI that tests pass, unless the options override them.
  *
- * @throws WireError; CliError
+ * @throws WireError; UserError
  */
 function urisOf(fogUri: string, options: FogUriOptions): FogUris {
   const { href } = new ServiceUri("fogReport", fogUri);

@@ -1,5 +1,5 @@
 import { AccountError, type Printable, type PublicAddress, readPrintable } from "@mobilecoin-ts/account";
-import { CliError } from "../../core/cli-error.ts";
+import { UserError } from "@mobilecoin-ts/operations";
 import { INTERRUPTED } from "../../core/interruptible.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import type { AccountStore } from "../../wallet/account-store.ts";
@@ -20,7 +20,7 @@ export interface Recipient {
  * an address code, a payment request code, or a `mob:` URI for either kind of code. It records a local account's
  * subaddress if that account would not search it otherwise.
  *
- * @throws CliError if the text is not a payable recipient.
+ * @throws UserError if the text is not a payable recipient.
  */
 export async function readRecipient(
   text: string,
@@ -32,8 +32,8 @@ export async function readRecipient(
     store.requireOnNetwork(name);
     const index = subaddress === undefined ? undefined : store.subaddressesOf(name).find(subaddress);
     const { key } = await store.open(name).catch((cause: unknown) => {
-      if (cause instanceof CliError && cause.exitCode === INTERRUPTED) throw cause;
-      throw new CliError(`cannot verify the address of the recipient "${name}"`, {
+      if (cause instanceof UserError && cause.exitCode === INTERRUPTED) throw cause;
+      throw new UserError(`cannot verify the address of the recipient "${name}"`, {
         cause,
         advice:
           "check that account's key file and passphrase, or pass an address code to --to; this command sent nothing",
@@ -64,7 +64,7 @@ export async function readRecipient(
       paymentRequestId: paymentId === 0n ? undefined : paymentId,
     };
   }
-  throw new CliError(`the code is a ${content.kind}, which cannot be paid`, {
+  throw new UserError(`the code is a ${content.kind}, which cannot be paid`, {
     advice: "pass an account name, an address code, a payment request code or a mob: URI",
   });
 }
@@ -74,7 +74,7 @@ function readCode(text: string, store: AccountStore): Printable {
     return readPrintable(text);
   } catch (cause) {
     if (!(cause instanceof AccountError)) throw cause;
-    throw new CliError("the recipient is neither a local account nor a valid code", {
+    throw new UserError("the recipient is neither a local account nor a valid code", {
       cause,
       advice: `available accounts: ${store.names().join(", ")}. If you copied a code, check that it is complete.`,
     });

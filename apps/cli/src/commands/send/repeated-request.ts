@@ -1,8 +1,8 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { formatTokenAmount, type OpenWallet } from "@mobilecoin-ts/sdk";
 import type { RequestTotal } from "@mobilecoin-ts/sdk/internal";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
-import { CliError } from "../../core/cli-error.ts";
 import { confirm, isInteractive } from "../../terminal/confirm.ts";
 import { RepeatError } from "../../wallet/payment-failure.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
@@ -20,7 +20,7 @@ interface RequestOptions {
  * Warns if the account has already paid the request in `--to`, or is paying it with another key. If the user can respond,
  * and no review follows, it also asks for confirmation.
  *
- * @throws CliError if the user declines, or the command has `--yes` and no key.
+ * @throws UserError if the user declines, or the command has `--yes` and no key.
  */
 export async function warnOfRepeatedRequest(
   { terminal, running }: Pick<WalletScope, "terminal" | "running">,
@@ -44,7 +44,7 @@ export async function warnOfRepeatedRequest(
   terminal.err.write(`warning: ${facts.join("; ")}; this command makes an additional payment\n`);
   if (!isConfirmed || yes || json || running !== undefined || !isInteractive(terminal)) return;
   if (!(await confirm(terminal, "Send another payment for this request?", signal)))
-    throw new CliError("the payment was not confirmed", { advice: NOT_SENT });
+    throw new UserError("the payment was not confirmed", { advice: NOT_SENT });
 }
 
 /** Returns whether a key is pending or in the ledger, so that it cannot make another payment. */

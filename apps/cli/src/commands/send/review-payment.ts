@@ -1,6 +1,6 @@
 import { encodePrintable, type PublicAddress } from "@mobilecoin-ts/account";
+import { UserError } from "@mobilecoin-ts/operations";
 import { formatTokenAmount, type Quote } from "@mobilecoin-ts/sdk";
-import { CliError } from "../../core/cli-error.ts";
 import { confirm } from "../../terminal/confirm.ts";
 import { tableLines } from "../../terminal/terminal.ts";
 import type { WalletScope } from "../../wallet/wallet-scope.ts";
@@ -26,7 +26,7 @@ export const NOT_SENT = "this command sent no new payment";
  * Determines the fee of a payment. Outside a devnet, shows it and asks for confirmation. Nothing is signed or stored.
  * Returns the highest fee that the payment may have, or undefined if there is no limit.
  *
- * @throws CliError if the user declines, or the fee exceeds the order's limit.
+ * @throws UserError if the user declines, or the fee exceeds the order's limit.
  */
 export async function reviewPayment(
   scope: WalletScope,
@@ -41,7 +41,7 @@ export async function reviewPayment(
 
   const networkFee = (await access.networkState({ signal })).minimumFees.get(tokenId);
   if (networkFee === undefined)
-    throw new CliError(`the network does not accept token ${tokenId}`, {
+    throw new UserError(`the network does not accept token ${tokenId}`, {
       advice: `check --token; ${NOT_SENT}`,
     });
   // A transaction from an earlier run can still be confirmed, with the fee that it was built with.
@@ -56,7 +56,7 @@ export async function reviewPayment(
 /**
  * Shows the amount and the fees of a payment, and asks for confirmation unless the order waives it.
  *
- * @throws CliError if the user declines, the fee exceeds the order's limit, or the balance is too low.
+ * @throws UserError if the user declines, the fee exceeds the order's limit, or the balance is too low.
  */
 export async function confirmCost(
   scope: WalletScope,
@@ -68,7 +68,7 @@ export async function confirmCost(
   const { tokenId } = order;
   const format = (value: bigint) => formatTokenAmount(value, tokenId, scope.network);
   if (order.maxFee !== undefined && fee > order.maxFee) {
-    throw new CliError(`the fee is ${format(fee)}, but --max-fee is ${format(order.maxFee)}`, {
+    throw new UserError(`the fee is ${format(fee)}, but --max-fee is ${format(order.maxFee)}`, {
       advice: `raise --max-fee or retry later, with the same idempotency key; ${NOT_SENT}`,
     });
   }
@@ -76,7 +76,7 @@ export async function confirmCost(
   const balance = sumFunds(session, tokenId);
   // A key from an earlier run may already be paid even if the store has no record of it, and only `pay` reports that.
   if (order.isNewKey && amount + fees > balance) {
-    throw new CliError(
+    throw new UserError(
       `insufficient funds: the payment needs ${format(amount + fees)} including the fee, but the balance is ${format(balance)}`,
       { advice: `lower --amount, or use --all; ${NOT_SENT}` },
     );
@@ -94,7 +94,7 @@ export async function confirmCost(
   ]);
   scope.terminal.err.write(`${lines.join("\n")}\n`);
   if (!order.isConfirmed && !(await confirm(scope.terminal, "Send this payment?", signal))) {
-    throw new CliError("the payment was not confirmed", { advice: NOT_SENT });
+    throw new UserError("the payment was not confirmed", { advice: NOT_SENT });
   }
 }
 

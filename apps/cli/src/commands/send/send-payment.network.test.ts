@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { PassThrough, Writable } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
+import { UserError } from "@mobilecoin-ts/operations";
 import { addLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { CliError } from "../../core/cli-error.ts";
 import { runWords } from "../../program.ts";
 import { resolveScope } from "../../wallet/wallet-scope.ts";
 import { withWallet } from "../../wallet/wallet-session.ts";
@@ -292,7 +292,7 @@ describe("mobilecoin send", () => {
   test("names the key of a payment that a node rejected but forwarded, in every later error", async () => {
     ledger.fates.push("rejected");
     const error = await send("1").catch((thrown: unknown) => thrown);
-    const advice = error instanceof CliError ? `${error.advice}` : "";
+    const advice = error instanceof UserError ? `${error.advice}` : "";
     expect(advice).toMatch(/rejected \(result \w+: \d+\), so the payment may still complete/);
     const [flag = ""] = /--idempotency-key \w+/.exec(advice) ?? [];
     expect((await balance()).err).toMatch(new RegExp(`rejected by a node, but may still complete.*${flag}`));
@@ -447,7 +447,7 @@ describe("mobilecoin send", () => {
     const error = await interrupted;
     expect(error).toMatchObject({ exitCode: 130 });
     const [flag = ""] =
-      /--idempotency-key \w+$/.exec(error instanceof CliError ? `${error.advice}` : "") ?? [];
+      /--idempotency-key \w+$/.exec(error instanceof UserError ? `${error.advice}` : "") ?? [];
 
     const pending = await balance();
     expect(pending.out).toBe("10 MOB\n");

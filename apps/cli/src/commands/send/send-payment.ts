@@ -1,5 +1,6 @@
 import { PROPOSE_TX_RESULTS, type ProposeTxResult } from "@mobilecoin-ts/consensus";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   createIdempotencyKey,
   formatTokenAmount,
@@ -15,7 +16,6 @@ import {
   type TokenSource,
 } from "@mobilecoin-ts/sdk/internal/values";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import type { WalletOptions } from "../../options/wallet-options.ts";
 import { printJson, printLine, type Terminal } from "../../terminal/terminal.ts";
 import { checkConfirmation } from "../../wallet/confirmation.ts";
@@ -98,7 +98,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       const { wallet, signal } = session;
       // The SDK rejects this too, but only after the review. `withWallet` adds the advice.
       if (isStoppedInFlight(await wallet.payment(idempotencyKey)))
-        throw new CliError("the payment was stopped");
+        throw new UserError("the payment was stopped");
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId, network) };
       // A cancel during the review also applies to this command.
       const discardsAtStart = await wallet[INTERNALS].countDiscards(idempotencyKey);
@@ -203,7 +203,7 @@ function printResult(
   if (txHash !== undefined) printLine(terminal, `Transaction ${txHash}`);
 }
 
-/** Returns the amount and token from the options and the payment request. @throws CliError if they conflict */
+/** Returns the amount and token from the options and the payment request. @throws UserError if they conflict */
 export function amountToPay(
   options: Pick<SendOptions, "amount" | "token" | "all" | "reserve">,
   request: Partial<Recipient>,
@@ -214,7 +214,7 @@ export function amountToPay(
   const requested =
     request.amount === undefined ? "" : `, for ${formatTokenAmount(request.amount, tokenId, network)},`;
   if (selected !== undefined && selected.id !== tokenId) {
-    throw new CliError(
+    throw new UserError(
       `the payment request${requested} uses a different token than --token ${options.token}`,
       {
         advice: `omit --token to pay the requested token; ${NOT_SENT}`,
@@ -223,12 +223,12 @@ export function amountToPay(
   }
   if (options.all === true) {
     if (request.amount === undefined) return { amount: "all", tokenId };
-    throw new CliError(`the payment request${requested} cannot be paid with --all`, {
+    throw new UserError(`the payment request${requested} cannot be paid with --all`, {
       advice: `omit --all to pay the requested amount; ${NOT_SENT}`,
     });
   }
   if (options.reserve !== undefined)
-    throw new CliError("--reserve requires --all", {
+    throw new UserError("--reserve requires --all", {
       advice: `replace --amount with --all, or omit --reserve; ${NOT_SENT}`,
     });
   const amount =
@@ -236,30 +236,30 @@ export function amountToPay(
       ? request.amount
       : parseAmountOption(options.amount, tokenId, selected, network);
   if (amount === undefined) {
-    throw new CliError("no amount was specified", {
+    throw new UserError("no amount was specified", {
       advice: "add --amount, such as --amount 12.5, or --all",
     });
   }
   if (request.amount !== undefined && request.amount !== amount) {
-    throw new CliError(
+    throw new UserError(
       `the payment request is for ${formatTokenAmount(request.amount, tokenId, network)}, but --amount is ${formatTokenAmount(amount, tokenId, network)}`,
       { advice: `omit --amount to pay the requested amount; ${NOT_SENT}` },
     );
   }
-  if (amount === 0n) throw new CliError("the amount must be greater than zero", { advice: NOT_SENT });
+  if (amount === 0n) throw new UserError("the amount must be greater than zero", { advice: NOT_SENT });
   return { amount, tokenId };
 }
 
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */
 function explain(cause: unknown, options: SendOptions, key: string): unknown {
-  if (cause instanceof CliError) return cause;
+  if (cause instanceof UserError) return cause;
   if (cause instanceof SdkError && cause.is("RepeatedPayment"))
     return new RepeatError(
       "an earlier command has made an equal payment, or may still make it",
       cause.data.earlierPaymentId,
     );
   if (readKeyRejection(cause) === "cancelled") {
-    return new CliError(`the payment with the idempotency key "${key}" was cancelled`, {
+    return new UserError(`the payment with the idempotency key "${key}" was cancelled`, {
       cause,
       advice: "nothing was paid; to make the payment after all, use a new key",
     });
@@ -268,7 +268,7 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
   const history = `mobilecoin activity ${options.from}${formatWalletFlags(options)}`;
   switch (cause instanceof SdkError && cause.code) {
     case "IdempotencyKeyReused":
-      return new CliError(
+      return new UserError(
         `the idempotency key "${key}" was already used for a different payment, or for an earlier run that this wallet's store lacks`,
         {
           cause,
@@ -276,7 +276,7 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
         },
       );
     case "IdempotencyKeyContested":
-      return new CliError(
+      return new UserError(
         `cannot determine from the ledger whether a payment was made with the idempotency key "${key}"`,
         {
           cause,
@@ -285,19 +285,19 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
       );
   }
   if (outcome === "paid") {
-    return new CliError("the payment was made, but its details cannot be shown", {
+    return new UserError("the payment was made, but its details cannot be shown", {
       cause,
       advice: `to see them, repeat the command with ${idempotencyKeyFlag(key)}`,
     });
   }
   if (outcome === "unknown") {
-    return new CliError("the outcome of the payment is not known yet", {
+    return new UserError("the outcome of the payment is not known yet", {
       cause,
       advice: describeRejection(cause) + adviseOnUnknown(options.from, key, options),
     });
   }
   const advice = cause instanceof SdkError ? adviceFor(cause, options, key) : "nothing was paid";
-  return new CliError("the payment was not sent", { cause, advice });
+  return new UserError("the payment was not sent", { cause, advice });
 }
 
 /** Returns the start of the advice for a payment that a node rejected, or an empty string for any other error. */

@@ -1,3 +1,4 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   formatTokenAmount,
   type Payment,
@@ -6,7 +7,6 @@ import {
   SdkError,
   type SweepOptions,
 } from "@mobilecoin-ts/sdk";
-import { CliError } from "../../core/cli-error.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
 import { formatFees } from "../../wallet/payment-messages.ts";
 import { idempotencyKeyFlag } from "../../wallet/suggested-flags.ts";
@@ -26,7 +26,7 @@ const SWEEP_AGAIN =
  * Sends the payment of `send --all`. Outside a devnet, it first shows the amount and all fees, and asks for confirmation.
  *
  * @param fail Throws the error to show for a failure that any payment can have.
- * @throws CliError if the user declines, or the sweep fails.
+ * @throws UserError if the user declines, or the sweep fails.
  */
 export async function sweepBalance(
   scope: WalletScope,
@@ -63,7 +63,7 @@ export async function sweepBalance(
     const cause = formatFees(error, tokenId, session.network);
     const isUnaffordable = error.code === "InsufficientFunds" || error.code === "FeeTooHigh";
     if (outcome === "unknown" && isUnaffordable) {
-      throw new CliError("the outcome of the payment is not known yet", {
+      throw new UserError("the outcome of the payment is not known yet", {
         cause,
         advice: `its transaction may still complete until it expires, but cannot be rebuilt with the higher fee; repeat the command with ${idempotencyKeyFlag(idempotencyKey)} to see the outcome; before you repeat --all with a new key, cancel this payment with: ${order.cancelCommand}`,
       });
@@ -71,19 +71,19 @@ export async function sweepBalance(
     if (outcome !== "unpaid") return fail(error);
     if (error.code === "InsufficientFunds" && error.data.amount === 0n) {
       const kept = options.reserve === undefined ? "" : " and the reserve";
-      throw new CliError(`the account "${account.name}" has nothing to send after the fee${kept}`, {
+      throw new UserError(`the account "${account.name}" has nothing to send after the fee${kept}`, {
         advice: `${NOT_SENT}; list the earlier payments with: ${history}`,
       });
     }
     // A fee above the limit of a first run has not bound the key.
     const isBound = approved !== undefined || earlier !== undefined || error.code === "InsufficientFunds";
     if (isUnaffordable && isBound)
-      throw new CliError("the payment was not sent", {
+      throw new UserError("the payment was not sent", {
         cause,
         advice: `${SWEEP_AGAIN}: ${order.cancelCommand}`,
       });
     if (!approved?.merges || error.code === "IdempotencyKeyReused") return fail(error);
-    throw new CliError("stopped while merging the account's outputs", {
+    throw new UserError("stopped while merging the account's outputs", {
       cause,
       advice: `the recipient was not paid, but each completed merge cost a fee; to continue, repeat the command with ${idempotencyKeyFlag(idempotencyKey)}`,
     });
@@ -93,7 +93,7 @@ export async function sweepBalance(
 /**
  * Prints a note if `--all` resumes a payment of less than the whole balance.
  *
- * @throws CliError if the payment is pending with a fee that is too low, and the balance cannot cover a higher one.
+ * @throws UserError if the payment is pending with a fee that is too low, and the balance cannot cover a higher one.
  */
 async function checkRepeatedSweep(
   session: WalletSession,
@@ -107,7 +107,7 @@ async function checkRepeatedSweep(
   const { fee = networkFee } = earlier;
   const balance = sumFunds(session, tokenId);
   if (status.state === "underWay" && fee < networkFee && amount + networkFee > balance) {
-    throw new CliError(
+    throw new UserError(
       `the outcome of the payment is not known yet: it is still pending with a fee of ${format(fee)}, and the balance does not cover the network's new fee of ${format(networkFee)}`,
       {
         advice: `the payment may still complete until it expires at block ${tombstoneBlock}; after that block, repeat the command with ${idempotencyKeyFlag(id)} to see the outcome; ${NOT_SENT}`,
@@ -124,7 +124,7 @@ async function checkRepeatedSweep(
 /**
  * Reports the payments that a sweep waits for, because the balance includes their change.
  *
- * @throws CliError if one of them cannot complete.
+ * @throws UserError if one of them cannot complete.
  */
 async function announceWait(session: WalletSession, tokenId: bigint, { err }: Terminal): Promise<void> {
   const { wallet } = session;
@@ -143,7 +143,7 @@ async function announceWait(session: WalletSession, tokenId: bigint, { err }: Te
     if (fee < networkFee) {
       const canRebuild = payment.purpose === "pay" && amount + networkFee <= sumFunds(session, tokenId);
       const rerun = canRebuild ? `${session.describe(payment)}; otherwise, ` : "";
-      throw new CliError(
+      throw new UserError(
         `--all is blocked by a pending transaction whose fee of ${formatTokenAmount(fee, tokenId, session.network)} is below the network's fee of ${formatTokenAmount(networkFee, tokenId, session.network)}`,
         {
           advice: `${rerun}wait until it expires at block ${tombstoneBlock}; ${NOT_SENT}`,

@@ -1,6 +1,6 @@
+import { userPath } from "@mobilecoin-ts/operations";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { userPath } from "../../core/user-path.ts";
 import { deviceEmulatorOption } from "../../options/device-options.ts";
 import { IgnoredOption } from "../../options/ignored-option.ts";
 import { allowOptionsBeforeSubcommand } from "../../options/option-guards.ts";

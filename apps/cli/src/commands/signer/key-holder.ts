@@ -1,4 +1,5 @@
 import type { ViewAccountKey } from "@mobilecoin-ts/account";
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   type DeviceMemo,
   deviceMemoMac,
@@ -12,7 +13,6 @@ import {
   type TxSignResponse,
   txSignResponse,
 } from "@mobilecoin-ts/transaction";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { openDevice, readViewKeys } from "../../ledger-device/open-device.ts";
 import type { DeviceOptions } from "../../options/device-options.ts";
@@ -41,7 +41,7 @@ export function localKeyHolder(secrets: SignerSecrets, accountIndex: number): Ke
   };
 }
 
-/** Reads the view keys of a Ledger device, and returns a key holder that uses it. @throws CliError on Ctrl-C; SdkError */
+/** Reads the view keys of a Ledger device, and returns a key holder that uses it. @throws UserError on Ctrl-C; SdkError */
 export async function deviceKeyHolder(
   terminal: Terminal,
   options: DeviceOptions,
@@ -64,7 +64,7 @@ export async function deviceKeyHolder(
     async sign(request) {
       const { txPrefix, rings, disclosure, blockVersion } = request;
       if (disclosure.kind === "secrets") {
-        throw new CliError("a Ledger device cannot sign a request that does not name its recipients", {
+        throw new UserError("a Ledger device cannot sign a request that does not name its recipients", {
           advice: "nothing was signed; create the request with a wallet that writes tx_out_unblinding_data",
         });
       }

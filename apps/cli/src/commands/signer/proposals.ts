@@ -13,6 +13,7 @@ import {
   text,
   wrapped,
 } from "@mobilecoin-ts/documents";
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   authenticateMemos,
   decodeTxBlueprint,
@@ -26,7 +27,6 @@ import {
   unsignedTxFromBlueprint,
 } from "@mobilecoin-ts/transaction";
 import { WireError } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
 import type { KeyHolder } from "./key-holder.ts";
 import { type MemoPlan, memoPlan } from "./memo-plan.ts";
 
@@ -114,7 +114,7 @@ export function readUnsignedProposal(document: Document, name: string): Unsigned
  * Reads full-service's `TxBlueprintProposal`, and writes its memos, which the key holder authenticates.
  *
  * @param name The file, for error messages.
- * @throws DocumentError, TransactionError, or CliError if the proposal lists an output that its blueprint does not have.
+ * @throws DocumentError, TransactionError, or UserError if the proposal lists an output that its blueprint does not have.
  */
 export async function readBlueprintProposal(
   document: Document,
@@ -133,14 +133,14 @@ export async function readBlueprintProposal(
     const txOut = unsigned.txPrefix.outputs.find((output) => equalBytes(output.publicKey, publicKey));
     if (txOut !== undefined)
       return new Map([...fields, ["tx_out_proto", bytesToHex(txOutCodec.encode(txOut))]]);
-    throw new CliError(`the blueprint in ${name} does not have the listed output ${bytesToHex(publicKey)}`, {
+    throw new UserError(`the blueprint in ${name} does not have the listed output ${bytesToHex(publicKey)}`, {
       advice: "nothing was signed; build the blueprint again",
     });
   };
   return { unsigned, inputs, payloads: payloads.map(withTxOut), change: change.map(withTxOut) };
 }
 
-/** Returns full-service's `TxProposal`. @throws CliError if the proposal lists an input that its transaction does not spend. */
+/** Returns full-service's `TxProposal`. @throws UserError if the proposal lists an input that its transaction does not spend. */
 export function signedProposal(
   { inputs, payloads, change }: UnsignedProposal,
   { tx, txos }: TxSignResponse,
@@ -149,7 +149,7 @@ export function signedProposal(
   const inputTxos = inputs.map(({ publicKey, fields }, index) => {
     const spent = txos.find(({ txOutPublicKey }) => equalBytes(txOutPublicKey, publicKey));
     if (spent !== undefined) return new Map([...fields, ["key_image", bytesToHex(spent.keyImage)]]);
-    throw new CliError(`the transaction in ${name} does not spend unsigned_input_txos[${index}]`, {
+    throw new UserError(`the transaction in ${name} does not spend unsigned_input_txos[${index}]`, {
       advice: "nothing was written; build the transaction again",
     });
   });

@@ -1,5 +1,6 @@
 /** The offline signer's secrets file: an encrypted key file, or the unencrypted format of full-service's signer. */
 import { formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   accountInfoFile,
   createSignerSecrets,
@@ -9,7 +10,6 @@ import {
   signerSecretsFile,
 } from "@mobilecoin-ts/transaction";
 import type { CommandContext } from "../../context/command-context.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { createSecretFile } from "../../files/output-file.ts";
 import { readPhraseOrKeyFile, warnOfShortPhrase } from "../../terminal/phrase-input.ts";
 import { printLine } from "../../terminal/terminal.ts";
@@ -29,7 +29,7 @@ export interface NewSecretsOptions {
   readonly unencrypted?: boolean;
 }
 
-/** Writes a secrets file with a new recovery phrase. @throws CliError if the file exists or the passphrase is missing. */
+/** Writes a secrets file with a new recovery phrase. @throws UserError if the file exists or the passphrase is missing. */
 export async function createSecrets(context: CommandContext, options: NewSecretsOptions): Promise<void> {
   checkOptions(options, false);
   await writeSecrets(context, options, createSignerSecrets());
@@ -60,7 +60,7 @@ export async function importSecrets(
 /**
  * Returns the secrets in a file of either format, and reads the passphrase if it is encrypted.
  *
- * @throws CliError if the passphrase is missing or wrong, or if the file is not a secrets file.
+ * @throws UserError if the passphrase is missing or wrong, or if the file is not a secrets file.
  */
 export async function parseSecrets(
   context: CommandContext,
@@ -73,7 +73,7 @@ export async function parseSecrets(
   try {
     encrypted = parseEncryptedKeyFile(text);
   } catch (cause) {
-    throw new CliError(`${name} is not a valid encrypted secrets file`, { cause });
+    throw new UserError(`${name} is not a valid encrypted secrets file`, { cause });
   }
 
   const keyFile = decryptKeyFile(
@@ -82,15 +82,15 @@ export async function parseSecrets(
   );
   // The key files of `mobilecoin account` have the same format, but the signer would ignore their account index.
   if (keyFile.kind === "mnemonic" && keyFile.accountIndex === 0) return { mnemonic: keyFile.mnemonic };
-  throw new CliError(`${name} is not for account 0 of a recovery phrase`, {
+  throw new UserError(`${name} is not for account 0 of a recovery phrase`, {
     advice: 'enter the recovery phrase in "mobilecoin signer import", and select its account with --account',
   });
 }
 
-/** Checks the name of one of the signer's files. @throws CliError unless it ends in `.json`. */
+/** Checks the name of one of the signer's files. @throws UserError unless it ends in `.json`. */
 export function requireJson(path: string): void {
   if (/\.json$/i.test(path)) return;
-  throw new CliError(`${path} does not end in .json`, {
+  throw new UserError(`${path} does not end in .json`, {
     advice: "the signer's files are JSON and must have the .json extension",
   });
 }
@@ -101,7 +101,7 @@ function checkOptions(
 ): void {
   requireJson(output);
   if (unencrypted !== true || passphraseFile === undefined || decryptsInput) return;
-  throw new CliError("--passphrase-file has no effect with --unencrypted", {
+  throw new UserError("--passphrase-file has no effect with --unencrypted", {
     advice: "omit one of the two options; nothing was written",
     exitCode: 2,
   });

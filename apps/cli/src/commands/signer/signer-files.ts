@@ -2,6 +2,7 @@ import { AccountError, addressOfPrintable, type PublicAddress } from "@mobilecoi
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { decodeText } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
 import { GIFT_WARNINGS } from "@mobilecoin-ts/sdk/internal";
 import {
   accountInfoFile,
@@ -16,7 +17,6 @@ import {
 } from "@mobilecoin-ts/transaction";
 import type { CommandContext } from "../../context/command-context.ts";
 import { confirmSigning } from "../../context/confirm-signing.ts";
-import { CliError } from "../../core/cli-error.ts";
 import { requireFreeOutput, writeOutput } from "../../files/output-file.ts";
 import { accountInfoOf } from "../../ledger-device/open-device.ts";
 import type { DeviceOptions } from "../../options/device-options.ts";
@@ -80,7 +80,7 @@ export async function writeKeyImages(context: CommandContext, options: SyncTxosO
  * Checks that a request is for the signer's account. The outputs in a request do not reveal their owner, and key images
  * from another account would make spent funds look unspent.
  *
- * @throws CliError unless the request's account id derives from the signer's keys.
+ * @throws UserError unless the request's account id derives from the signer's keys.
  */
 function requireOwnRequest(
   request: TxoSyncRequest,
@@ -100,7 +100,7 @@ function requireOwnRequest(
     : "check --secret-file and --account";
   const fixForFog =
     knownId === undefined ? "; if the account uses Fog, pass its main address with --address" : "";
-  throw new CliError(`the request is for account ${bytesToHex(request.accountId)}, which is not ${signer}`, {
+  throw new UserError(`the request is for account ${bytesToHex(request.accountId)}, which is not ${signer}`, {
     advice: `nothing was written; ${fix}${fixForFog}`,
   });
 }
@@ -108,7 +108,7 @@ function requireOwnRequest(
 /**
  * Returns the id that an account has without its Fog settings, or undefined if no address is specified.
  *
- * @throws CliError if `code` is not the main address of the account with `accountId`.
+ * @throws UserError if `code` is not the main address of the account with `accountId`.
  */
 function resolveSignerAccountId(accountId: Uint8Array, code: string | undefined): Uint8Array | undefined {
   if (code === undefined) return undefined;
@@ -120,10 +120,10 @@ function resolveSignerAccountId(accountId: Uint8Array, code: string | undefined)
     // A malformed code is reported below, like a code of another kind.
     if (!(error instanceof AccountError)) throw error;
   }
-  if (address === undefined) throw new CliError("--address is not a valid address", { advice });
+  if (address === undefined) throw new UserError("--address is not a valid address", { advice });
   const addressId = signerAccountId(address);
   if (!equalBytes(addressId, accountId)) {
-    throw new CliError(
+    throw new UserError(
       `the request is for account ${bytesToHex(accountId)}, but --address belongs to account ${bytesToHex(addressId)}`,
       { advice },
     );
@@ -139,12 +139,12 @@ function resolveSignerAccountId(accountId: Uint8Array, code: string | undefined)
 /**
  * Checks whether a request is for a different account index of the same recovery phrase.
  *
- * @throws CliError if the id belongs to one of the phrase's first `SIBLING_ACCOUNTS` accounts.
+ * @throws UserError if the id belongs to one of the phrase's first `SIBLING_ACCOUNTS` accounts.
  */
 function rejectIfSibling(accountId: Uint8Array, secrets: SignerSecrets, options: SignerOptions): void {
   for (let index = 0; index < SIBLING_ACCOUNTS; index++) {
     if (!equalBytes(accountId, signerAccountId(signerAccount(secrets, index).defaultSubaddress))) continue;
-    throw new CliError(
+    throw new UserError(
       `the request is for account ${index} of this recovery phrase, not for account ${options.account}`,
       {
         advice: `run the command again with --account ${index}`,
@@ -156,7 +156,7 @@ function rejectIfSibling(accountId: Uint8Array, secrets: SignerSecrets, options:
 /**
  * Prints where the money goes, asks for confirmation on a terminal, and writes the signed transaction.
  *
- * @throws CliError if the request cannot be verified or the user declines
+ * @throws UserError if the request cannot be verified or the user declines
  */
 export async function writeSignedTransaction(context: CommandContext, options: SignTxOptions): Promise<void> {
   const write = resultWriter(
@@ -180,7 +180,7 @@ function verified<T>(path: string, verify: () => T): T {
     return verify();
   } catch (cause) {
     if (!(cause instanceof TransactionError)) throw cause;
-    throw new CliError(`the request in ${path} failed verification`, {
+    throw new UserError(`the request in ${path} failed verification`, {
       cause,
       advice: "nothing was signed; check the wallet that created the request",
     });
@@ -196,7 +196,7 @@ async function keyHolderOf(context: CommandContext, options: SignerOptions): Pro
 }
 
 function accountIndex({ account }: SignerOptions): number {
-  if (!/^\d{1,10}$/.test(account)) throw new CliError(`"${account}" is not a valid account index`);
+  if (!/^\d{1,10}$/.test(account)) throw new UserError(`"${account}" is not a valid account index`);
   return Number(account);
 }
 

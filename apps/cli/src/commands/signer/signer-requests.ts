@@ -1,4 +1,5 @@
 import { type Document, formatJson, mapOf, parseJson } from "@mobilecoin-ts/documents";
+import { UserError } from "@mobilecoin-ts/operations";
 import {
   type TxoSyncRequest,
   type TxoSyncResponse,
@@ -10,7 +11,6 @@ import {
   txSignRequestFile,
   txSignResponseFile,
 } from "@mobilecoin-ts/transaction";
-import { CliError } from "../../core/cli-error.ts";
 import type { KeyHolder } from "./key-holder.ts";
 import { type Fields, readBlueprintProposal, readUnsignedProposal, signedProposal } from "./proposals.ts";
 
@@ -26,7 +26,7 @@ export interface SignerRequest<Request, Response> {
   readonly formatResponse: (response: Response) => string;
 }
 
-/** Reads a request for key images. @param name The file, for error messages. @throws DocumentError, TransactionError, CliError */
+/** Reads a request for key images. @param name The file, for error messages. @throws DocumentError, TransactionError, UserError */
 export function readSyncRequest(json: string, name: string): SignerRequest<TxoSyncRequest, TxoSyncResponse> {
   const { body, isJsonRpc } = unwrap(json, name);
   const inner = body.get("txo_sync_request");
@@ -54,7 +54,7 @@ export function readSyncRequest(json: string, name: string): SignerRequest<TxoSy
  * @param name The file, for error messages.
  * @param keys The key holder that authenticates a blueprint's memos.
  * @param asRequest Whether the response is a whole `submit_transaction` request, regardless of the input's format.
- * @throws DocumentError, TransactionError, CliError
+ * @throws DocumentError, TransactionError, UserError
  */
 export async function readSignRequest(
   json: string,
@@ -68,7 +68,7 @@ export async function readSignRequest(
   if (!isBlueprint && inner === undefined && !body.has("unsigned_tx_proto_bytes_hex")) {
     const request = txSignRequestFile.parse(json, { name });
     if (asRequest) {
-      throw new CliError(
+      throw new UserError(
         `--as-request needs a transaction proposal, but ${name} is a signing request for acceptSigned`,
         {
           advice: "nothing was signed; omit --as-request, or pass the result of build_unsigned_transaction",
@@ -96,7 +96,7 @@ export async function readSignRequest(
 /**
  * Returns whether a file is a signer response that has one of these fields.
  *
- * @throws DocumentError, CliError
+ * @throws DocumentError, UserError
  */
 export function isResponseWith(json: string, fields: readonly string[]): boolean {
   const { body } = unwrap(json, "the output file");
@@ -107,7 +107,7 @@ function unwrap(json: string, name: string): { readonly body: Fields; readonly i
   const document = parseJson(json, { name });
   const outer: Fields = document instanceof Map ? document : new Map();
   if (outer.get("error") instanceof Map) {
-    throw new CliError(`${name} contains an error response instead of a request`, {
+    throw new UserError(`${name} contains an error response instead of a request`, {
       advice: "resolve that error, and call the wallet service again",
     });
   }

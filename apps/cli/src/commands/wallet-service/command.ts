@@ -1,7 +1,7 @@
+import { userPath } from "@mobilecoin-ts/operations";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../context/command-context.ts";
-import { userPath } from "../../core/user-path.ts";
 import { DEFAULT_QUORUM_HELP } from "../../network/quorum-help.ts";
 import { pinEnclavesOption } from "../../network/trusted-network.ts";
 import { deviceEmulatorOption } from "../../options/device-options.ts";

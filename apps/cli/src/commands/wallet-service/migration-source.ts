@@ -1,6 +1,6 @@
 import { statSync } from "node:fs";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { ForeignWallet } from "@mobilecoin-ts/wallet-service";
-import { CliError } from "../../core/cli-error.ts";
 import { normalizePassphrase } from "../../terminal/secret-text.ts";
 import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 
@@ -10,14 +10,14 @@ const VARIABLE = "MC_TAKE_OVER_PASSWORD";
 /**
  * Reads another wallet's database: a full-service file or a mobilecoind directory.
  *
- * @throws WalletServiceError if the database cannot be read; CliError if the path or the password format is invalid
+ * @throws WalletServiceError if the database cannot be read; UserError if the path or the password format is invalid
  */
 export async function readWalletToMigrate(path: string): Promise<ForeignWallet> {
   const { readFullService, readMobilecoind } = await import("@mobilecoin-ts/wallet-service");
   const { tryPassphrases } = await import("./passphrase.ts");
   const password = process.env[VARIABLE] ?? "";
   const entry = statSync(path, { throwIfNoEntry: false });
-  if (entry === undefined) throw new CliError(`${path} does not exist`);
+  if (entry === undefined) throw new UserError(`${path} does not exist`);
   // Try the password unchanged first. full-service uses its variable verbatim, so a line break may be part of the
   // password.
   const normalized = normalizePassphrase(password);
@@ -25,7 +25,7 @@ export async function readWalletToMigrate(path: string): Promise<ForeignWallet> 
   if (entry.isFile()) return tryPassphrases(passwords, (candidate) => readFullService(path, candidate));
   const hex = password.trim();
   if (/^([0-9a-f]{64})?$/i.test(hex)) return readMobilecoind(path, Buffer.from(hex, "hex"));
-  throw new CliError("a mobilecoind password must be 32 bytes", {
+  throw new UserError("a mobilecoind password must be 32 bytes", {
     advice: `set ${VARIABLE} to the password as 64 hex digits`,
   });
 }

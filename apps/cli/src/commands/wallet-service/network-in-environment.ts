@@ -1,6 +1,6 @@
 import { ConsensusError, networkFileFormat, parseNetworkConfig } from "@mobilecoin-ts/consensus";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
-import { userPath } from "../../core/user-path.ts";
+import { userPath } from "@mobilecoin-ts/operations";
 
 /**
  * Returns the network specified by `MC_NETWORK`, which is the fallback for `MC_WALLET_NETWORK`. Returns undefined if

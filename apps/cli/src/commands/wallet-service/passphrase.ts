@@ -1,6 +1,6 @@
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
 import { type StoreLocation, WalletServiceError, walletServiceExists } from "@mobilecoin-ts/wallet-service";
-import { CliError } from "../../core/cli-error.ts";
 import { promptSecret, promptWithConfirmation, withoutLineEnd } from "../../terminal/secret-input.ts";
 import { normalizePassphrase } from "../../terminal/secret-text.ts";
 import type { Terminal } from "../../terminal/terminal.ts";
@@ -18,7 +18,7 @@ export type Passphrases = readonly [string, ...string[]];
  * followed by the unnormalized form if it differs. Release 0.2 encrypted stores with the unnormalized form.
  *
  * @param alternative Advice about running the command without a passphrase.
- * @throws CliError if no passphrase is provided, or if the store is new and the passphrase from the file or terminal is
+ * @throws UserError if no passphrase is provided, or if the store is new and the passphrase from the file or terminal is
  *   empty.
  */
 export async function readPassphrases(
@@ -34,7 +34,7 @@ export async function readPassphrases(
   if (file !== undefined) text = withoutLineEnd(readTextFile(file));
   else if (variable !== undefined) text = variable;
   else if (process.stdin.isTTY !== true) {
-    throw new CliError("the wallet service has no passphrase", {
+    throw new UserError("the wallet service has no passphrase", {
       advice: `pass --passphrase-file, or set ${VARIABLE}${alternative === undefined ? "" : `; ${alternative}`}`,
     });
   } else if (await isNew())
@@ -53,13 +53,13 @@ export async function readPassphrases(
   return passphrase === text ? [passphrase] : [passphrase, text];
 }
 
-/** Reads the passphrase that replaces the current one. @throws CliError if it is missing or empty. */
+/** Reads the passphrase that replaces the current one. @throws UserError if it is missing or empty. */
 export async function readNewPassphrase(file: string | undefined, terminal: Terminal): Promise<string> {
   let text = file === undefined ? process.env[NEW_VARIABLE] : readTextFile(file);
   if (text === undefined && process.stdin.isTTY === true)
     text = await promptWithConfirmation("New passphrase: ", terminal);
   if (text === undefined) {
-    throw new CliError("no new passphrase was provided", {
+    throw new UserError("no new passphrase was provided", {
       advice: `pass --new-passphrase-file, or set ${NEW_VARIABLE}`,
     });
   }
@@ -96,8 +96,8 @@ export async function tryPassphrases<T>(
   }
 }
 
-function emptyPassphrase(file: string | undefined): CliError {
-  return new CliError(`the passphrase${file === undefined ? "" : ` in ${file}`} is empty`, {
+function emptyPassphrase(file: string | undefined): UserError {
+  return new UserError(`the passphrase${file === undefined ? "" : ` in ${file}`} is empty`, {
     advice: "enter a non-empty passphrase to encrypt the wallet's keys; nothing was changed",
   });
 }

@@ -2,6 +2,8 @@ import { statSync } from "node:fs";
 import { parseEnv } from "node:util";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { copyOriginLedger } from "@mobilecoin-ts/ledger-store";
+import { UserError } from "@mobilecoin-ts/operations";
+import { watchArchives } from "@mobilecoin-ts/operations/chain";
 import type { Network } from "@mobilecoin-ts/sdk";
 import {
   type EngineOptions,
@@ -12,9 +14,7 @@ import {
 } from "@mobilecoin-ts/wallet-service";
 import { StoreCheck, startLedgerService } from "@mobilecoin-ts/wallet-service/internal";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
 import { connectEmulator } from "../../ledger-device/emulator-transport.ts";
-import { watchArchives } from "../../network/archive-watcher.ts";
 import {
   ledgerDirectoryOf,
   type NetworkSourceOptions,
@@ -83,7 +83,7 @@ const SERVER = { logName: "mc_wallet_service", name: "Wallet Service", program: 
 const WITHOUT_WALLET =
   "to serve only the ledger, as full-service does without --wallet-db, pass --ledger-only";
 
-/** Runs the wallet service until it is interrupted. @throws CliError for invalid options; any error from `startWalletService`. */
+/** Runs the wallet service until it is interrupted. @throws UserError for invalid options; any error from `startWalletService`. */
 export async function runWalletService(options: WalletServiceOptions, terminal: Terminal): Promise<void> {
   if (options.ledgerOnly) return serveLedger(options, terminal);
   const { passphraseFile } = options;
@@ -107,7 +107,8 @@ async function serveLedger(options: WalletServiceOptions, terminal: Terminal): P
     options,
     async start(parts) {
       const { network, ...served } = await openSources(options, settings, parts);
-      if ("openAccount" in network) throw new CliError("--ledger-only requires --ledger-db", { exitCode: 2 });
+      if ("openAccount" in network)
+        throw new UserError("--ledger-only requires --ledger-db", { exitCode: 2 });
       const service = parts.keep(await startLedgerService({ ...served, network }));
       printAddresses(terminal, `${settings.network?.name ?? "offline use"} (ledger only)`, service);
       return undefined;
@@ -355,7 +356,7 @@ export function warnAboutEnvFile({ err }: Terminal): void {
 
 function requireWalletDirectory(path: string): void {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return;
-  throw new CliError(`--wallet-db must be a directory, but ${path} is a file`, {
+  throw new UserError(`--wallet-db must be a directory, but ${path} is a file`, {
     advice: `to migrate a full-service database, pass --take-over ${path} and a new directory as --wallet-db`,
     exitCode: 2,
   });

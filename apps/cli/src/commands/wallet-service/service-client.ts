@@ -1,6 +1,6 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { defaultFetch } from "@mobilecoin-ts/runtime/internal";
 import { type Command, Option } from "commander";
-import { CliError } from "../../core/cli-error.ts";
 import { normalizeApiKey } from "../../terminal/secret-text.ts";
 
 export interface RunningServiceOptions {
@@ -19,7 +19,7 @@ export function addServiceCall(service: Command, name: string, description: stri
  * Calls an endpoint of a running wallet service and returns the parsed response.
  *
  * @param page The method and path, such as `GET keys`.
- * @throws CliError if the service is unreachable or rejects the request
+ * @throws UserError if the service is unreachable or rejects the request
  */
 export async function callService<Answer extends object>(
   { url }: RunningServiceOptions,
@@ -29,7 +29,7 @@ export async function callService<Answer extends object>(
   const key = normalizeApiKey(process.env.MC_API_KEY, "MC_API_KEY");
   const [method = "", path = ""] = page.split(" ");
   if (process.env.MC_PROXY !== undefined && !/^https:/i.test(url)) {
-    throw new CliError("MC_PROXY is set, and the proxy could read the API key in this unencrypted request", {
+    throw new UserError("MC_PROXY is set, and the proxy could read the API key in this unencrypted request", {
       advice: "use an https: URL, or run this command without MC_PROXY to connect directly",
       exitCode: 2,
     });
@@ -42,12 +42,12 @@ export async function callService<Answer extends object>(
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
   } catch (cause) {
-    throw new CliError(`cannot reach a wallet service at ${url}`, {
+    throw new UserError(`cannot reach a wallet service at ${url}`, {
       cause,
       advice: "start it with: mobilecoin wallet-service",
     });
   }
   const result: Answer & { readonly error?: { readonly message: string } } = await response.json();
   if (result.error === undefined) return result;
-  throw new CliError(result.error.message, { advice: "nothing was changed" });
+  throw new UserError(result.error.message, { advice: "nothing was changed" });
 }

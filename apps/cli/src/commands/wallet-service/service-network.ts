@@ -1,5 +1,5 @@
+import { UserError } from "@mobilecoin-ts/operations";
 import { mainnet, type Network, testnet } from "@mobilecoin-ts/sdk";
-import { CliError } from "../../core/cli-error.ts";
 import { withOverrides } from "../../network/trusted-network.ts";
 
 export interface ServiceNetworkOptions {
@@ -21,13 +21,13 @@ export function impliedNetwork({ chainId, peer }: ServiceNetworkOptions): string
     ?.chainId;
 }
 
-/** Returns the network to connect to. @throws CliError if `--chain-id` contradicts it; any error from `networkNamed`. */
+/** Returns the network to connect to. @throws UserError if `--chain-id` contradicts it; any error from `networkNamed`. */
 export async function serviceNetwork(name: string, options: ServiceNetworkOptions): Promise<Network> {
   const { networkNamed } = await import("../../network/named-network.ts");
   const network = await networkNamed(name);
   const chainId = options.chainId || network.chainId;
   if (network.chainId !== "" && network.chainId !== chainId) {
-    throw new CliError(
+    throw new UserError(
       `the network ${network.name} has the chain id "${network.chainId}", but --chain-id is "${chainId}"`,
       {
         advice: "correct --network, or --chain-id (MC_CHAIN_ID)",

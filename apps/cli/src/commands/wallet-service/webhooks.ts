@@ -1,7 +1,7 @@
 import { readTextFile } from "@mobilecoin-ts/documents/files";
+import { UserError } from "@mobilecoin-ts/operations";
 import { type Command, Option } from "commander";
 import { z } from "zod";
-import { CliError } from "../../core/cli-error.ts";
 import { parseWholeNumber } from "../../options/shared-options.ts";
 import { printLine, printTable, type Terminal } from "../../terminal/terminal.ts";
 import { addServiceCall, callService, type RunningServiceOptions } from "./service-client.ts";
@@ -130,7 +130,7 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
 
 /** Reads a file of headers. Errors quote neither its text nor its path, in whose place a header may have been pasted. */
 function readHeaders(path: string): Record<string, string> {
-  const reject = (problem: string) => new CliError(`--headers-file ${problem}`, { exitCode: 2 });
+  const reject = (problem: string) => new UserError(`--headers-file ${problem}`, { exitCode: 2 });
   const lines = readTextFile(path, { name: "--headers-file" }).split("\n");
   const headers = new Map<string, string>();
   for (const [i, line] of lines.entries()) {

@@ -13,6 +13,7 @@ import {
   WatcherDb,
   type WatcherOptions,
 } from "@mobilecoin-ts/ledger-sync";
+import { UserError } from "@mobilecoin-ts/operations";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { describeProgress, toProgressJson } from "@mobilecoin-ts/runtime/internal";
 import {
@@ -26,7 +27,6 @@ import {
   tokenCredentials,
 } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { CliError } from "../../core/cli-error.ts";
 import { interruptible } from "../../core/interruptible.ts";
 import { describeBlock } from "../../network/describe-block.ts";
 import { runServer } from "../../server/server-options.ts";
@@ -213,7 +213,7 @@ export async function printBlock(index: bigint, watcherDb: string, terminal: Ter
     return data === undefined ? [] : [{ archive: source, ...describeBlock(data) }];
   });
   if (found.length === 0) {
-    throw new CliError(`the watcher has not stored block ${index}`, {
+    throw new UserError(`the watcher has not stored block ${index}`, {
       advice: "the watcher stores full blocks only when it runs with --store-block-data",
     });
   }
@@ -226,7 +226,7 @@ export async function verify(
 ): Promise<void> {
   const { judgeEvidence } = await readConfig(options.sourcesPath, terminal);
   if (judgeEvidence === undefined) {
-    throw new CliError(
+    throw new UserError(
       `cannot verify evidence: ${options.sourcesPath} does not specify any trusted enclaves`,
       {
         advice: "add [attestation] with trusted_identities; see: mobilecoin watcher verify --help",
@@ -287,7 +287,7 @@ async function readConfig(file: string, terminal: Terminal): Promise<WatcherConf
       onWarning: (warning) => void terminal.err.write(`warning: ${warning}\n`),
     });
   } catch (cause) {
-    throw new CliError("invalid watcher configuration", {
+    throw new UserError("invalid watcher configuration", {
       cause,
       advice: "for the format, see: mobilecoin watcher --help",
     });

@@ -1,0 +1,2 @@
+export { backUpHost } from "./backup-host.ts";
+export { restoreHost } from "./restore-host.ts";
