@@ -11,7 +11,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/base/crypto/src/test-rng.ts": 1,
 
   // The seed is secret.
-  "apps/cli/src/commands/mc-util-seeded-ed25519-key-gen/command.ts": 1,
+  "apps/cli/src/commands/compatibility/mc-util-seeded-ed25519-key-gen/command.ts": 1,
   "packages/base/crypto/src/schnorrkel.ts": 1,
 
   // The reference's sample data.
@@ -35,7 +35,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
 /** The draws in commands, servers and stores that have no direct test. */
 const REQUIRED: Readonly<Record<string, string>> = {
   // Accounts and gift codes.
-  "apps/cli/src/commands/account/account-tool.ts": "generateMnemonic()",
+  "apps/cli/src/commands/wallets/account/account-tool.ts": "generateMnemonic()",
   "apps/wallet/src/vault/worker/account-secret.ts": "generateMnemonic()",
   "packages/wallet/sdk/src/react-native/serve-engine.ts": "generateMnemonic()",
   "packages/wallet/service/src/api/json-rpc/v1/gift-codes.ts": "generateMnemonic()",
@@ -44,7 +44,7 @@ const REQUIRED: Readonly<Record<string, string>> = {
   "packages/wallet/service/src/engine/opened-engine.ts": "generateMnemonic()",
 
   // Node keys, minting keys and the devnet's control token.
-  "apps/cli/src/commands/network/network-generator.ts": "systemRandom(32)",
+  "apps/cli/src/commands/node-operators/network/network-generator.ts": "systemRandom(32)",
   "packages/devnet/src/control/control-server.ts": "systemRandom(32)",
   "packages/devnet/src/plan/network-plan.ts": "systemRandom(32)",
   "packages/devnet/src/plan/tokens-file.ts": "systemRandom(32)",

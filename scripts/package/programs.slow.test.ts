@@ -153,12 +153,12 @@ describe("the workspace's programs", () => {
       );
     }
 
-    const commands = ["cli/program.js", "cli/commands/reference-commands.js"].flatMap((list) =>
+    const commands = ["cli/program.js", "cli/commands/compatibility/reference-commands.js"].flatMap((list) =>
       [...readSource(list).matchAll(/\bimport\("(.+?)"\)/g)].map(([, path = ""]) =>
         posix.join(posix.dirname(list), path),
       ),
     );
-    expect(commands).toContain("cli/commands/consensus-node/command.js");
+    expect(commands).toContain("cli/commands/node-operators/consensus-node/command.js");
     expect(commands.filter((path) => !extras.has(path))).toEqual([]);
     expect([...extras].filter(([, libraries]) => libraries.length > 0)).toEqual([]);
   });

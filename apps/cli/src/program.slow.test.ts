@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { REFERENCE_COMMANDS } from "./commands/reference-commands.ts";
+import { REFERENCE_COMMANDS } from "./commands/compatibility/reference-commands.ts";
 
 const program = new URL("./program.ts", import.meta.url).href;
 

@@ -191,8 +191,8 @@ export const SCOPE: Scope = {
   omitted: {
     "packages/devnet": "It handles only test funds.",
     "apps/tour": "It handles only test funds.",
-    "apps/cli/src/commands/demo": "It handles only test funds.",
-    "apps/cli/src/commands/devnet": "It handles only test funds.",
+    "apps/cli/src/commands/getting-started/demo": "It handles only test funds.",
+    "apps/cli/src/commands/getting-started/devnet": "It handles only test funds.",
     "packages/protocol/scp/src/simulator": "Only simulations run it.",
     "apps/explorer": "It shows only public data.",
     "packages/node/explorer-api": "It serves only public data.",

@@ -7,7 +7,7 @@ import { formatNetwork } from "@mobilecoin-ts/sdk";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { expect, test } from "vitest";
 import { readSourceLock } from "../../../apps/cli/src/commands/enclave/lock-files.ts";
-import { findNetwork } from "../../../apps/cli/src/commands/fog/find-network.ts";
+import { findNetwork } from "../../../apps/cli/src/commands/fog-operators/fog/find-network.ts";
 import { freePorts, isFree } from "../../../packages/devnet/src/ports.ts";
 import { readArchive } from "../../../packages/operations/src/fog-host/backup/archive.ts";
 import { readSiteSettings } from "../../../packages/operations/src/fog-host/config/read-settings.ts";

@@ -26,7 +26,7 @@ import {
   signHonestly,
   unsignedPayment,
   unspentInputs,
-} from "../../../apps/cli/src/commands/demo/attack-transactions.ts";
+} from "../../../apps/cli/src/commands/getting-started/demo/attack-transactions.ts";
 import { prepareTransaction } from "../../testkit/network/prepare-transaction.ts";
 
 const account = devnetAccount(1);

@@ -14,7 +14,7 @@ import {
 import { verifyLedger } from "@mobilecoin-ts/ledger-store";
 import { connectNetwork, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, expect, test } from "vitest";
-import { splitWords } from "../../../apps/cli/src/commands/devnet/split-words.ts";
+import { splitWords } from "../../../apps/cli/src/commands/getting-started/devnet/split-words.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { findCodeBlocks, readSection } from "../../testkit/docs/programs.ts";
 

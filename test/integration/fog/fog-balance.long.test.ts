@@ -5,7 +5,7 @@ import { grpcTransport, startServer } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { type BalanceCheckResponse, RemoteWalletApi } from "@mobilecoin-ts/wire/gen/remote_wallet_pb";
 import { expect, test } from "vitest";
-import { RemoteWalletService } from "../../../apps/cli/src/commands/remote-wallet/remote-wallet-service.ts";
+import { RemoteWalletService } from "../../../apps/cli/src/commands/compatibility/remote-wallet/remote-wallet-service.ts";
 import { ACCOUNT_COUNT, BALANCES, BLOCKS, type ScenarioStep, STEPS } from "./balance-scenario.ts";
 import { TestFog } from "./test-fog.ts";
 

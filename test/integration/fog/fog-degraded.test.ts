@@ -2,7 +2,7 @@ import { Code, ConnectError } from "@connectrpc/connect";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { openWallet } from "@mobilecoin-ts/sdk";
 import { expect, test, vi } from "vitest";
-import { syncPeriod } from "../../../apps/cli/src/commands/activity/sync-period.ts";
+import { syncPeriod } from "../../../apps/cli/src/commands/wallets/activity/sync-period.ts";
 import { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { openEngineOn } from "../../../packages/wallet/service/src/engine/open-engine.ts";
 import { ManualPolls } from "../../../packages/wallet/service/src/testing/manual-polls.ts";

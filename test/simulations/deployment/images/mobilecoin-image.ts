@@ -84,7 +84,7 @@ function installCommand(files: string, authority: string | undefined): void {
 
 /** Fills the compile cache once, because otherwise every server would compile the TypeScript sources as it starts. */
 export function precompile(sandbox: Sandbox, image: Image): Promise<void> {
-  const commands = `${SOURCES}/apps/cli/src/commands/{consensus-node,fog-*,ledger*,watcher,admin-*,key-image-store}`;
+  const commands = `${SOURCES}/apps/cli/src/commands/*/{consensus-node,fog-*,ledger*,watcher,admin-*,key-image-store}`;
   const script = `for (const file of fs.globSync("${commands}/command.ts")) await import(file);`;
   return new Container(sandbox, {
     name: "precompile",

@@ -5,7 +5,7 @@ import { UserError } from "@mobilecoin-ts/operations";
 import { PROGRAM_NAMES, programNamed } from "@mobilecoin-ts/operations/enclaves/programs";
 import { z } from "zod";
 
-/** The committed lock file, which is also part of the published package. */
+/** The committed lock file. Do not move it: the Fog playbook reads it from installed releases by its published path. */
 export const SOURCE_LOCK_FILE = fileURLToPath(new URL("./enclaves.lock.json", import.meta.url));
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/);

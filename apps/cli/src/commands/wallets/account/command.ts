@@ -1,0 +1,165 @@
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { CommandContext } from "../../../context/command-context.ts";
+import { deviceEmulatorOption } from "../../../options/device-options.ts";
+import { addFogOptions, addJsonOption, examples, parseWholeNumber } from "../../../options/shared-options.ts";
+import {
+  type AccountOptions,
+  addAccountOptions,
+  addWalletOptions,
+  ledgerDbOption,
+  sinceOption,
+  type WalletOptions,
+} from "../../../options/wallet-options.ts";
+import type { ImportOptions, NewOptions, SubaddressOptions } from "./account-tool.ts";
+import type { ChangePassphraseOptions, RemoveOptions, ShowPhraseOptions } from "./manage-account.ts";
+
+const NO_FOG = "use an address without the network's Fog service, and find payments by scanning blocks";
+
+/** Adds `mobilecoin account` and its subcommands. */
+export function addAccountCommands(program: Command, context: CommandContext): void {
+  const load = async (options: AccountOptions) =>
+    (await import("./account-tool.ts")).AccountTool.open(context, options);
+  const manage = () => import("./manage-account.ts");
+  const scopeFor = async (options: AccountOptions) =>
+    (await import("../../../wallet/wallet-scope.ts")).resolveScope(context, options);
+  const account = program.command("account").description("create, import, inspect and remove accounts");
+
+  addAccountOptions(account.command("new <name>"))
+    .description("create an account with a new recovery phrase")
+    .option("--no-fog", NO_FOG)
+    .addHelpText(
+      "after",
+      examples("mobilecoin account new alice", "mobilecoin account new alice --network testnet"),
+    )
+    .action(async (name: string, options: NewOptions) => (await load(options)).make(name, options));
+
+  addAccountOptions(account.command("import <name>"))
+    .description(
+      "import an account from its recovery phrase (prompted for, or read from standard input), a key file or a Ledger device",
+    )
+    .option(
+      "--file <path>",
+      "key file written by this program, the reference tools or another wallet, or a file that contains the recovery phrase",
+    )
+    .addOption(
+      new Option(
+        "--ledger-device",
+        "import the view keys of a Ledger hardware wallet, which then signs the account's payments",
+      ).conflicts("file"),
+    )
+    .addOption(
+      new Option(
+        "--device-fog",
+        "give a Ledger account a Fog address, which briefly exposes its spend key to this computer",
+      )
+        .implies({ ledgerDevice: true })
+        .conflicts(["file", "fog"]),
+    )
+    .addOption(deviceEmulatorOption())
+    .option("--no-fog", NO_FOG)
+    .addOption(sinceOption())
+    .option(
+      "--index <n>",
+      "account index within the recovery phrase (default: the file's index, or 0)",
+      parseAccountIndex,
+    )
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin account import alice",
+        "mobilecoin account import alice < phrase.txt",
+        "mobilecoin account import bob --file account_keys_0.json",
+        "mobilecoin account import savings --ledger-device",
+      ),
+    )
+    .action(async (name: string, options: ImportOptions) => (await load(options)).import(name, options));
+
+  addJsonOption(addAccountOptions(account.command("list")))
+    .description("list the accounts in the data directory")
+    .action(async (options: AccountOptions) => (await load(options)).list(options));
+
+  addSubaddressOption(addJsonOption(addAccountOptions(account.command("address <name>"))))
+    .description("show the account's receiving address")
+    .addOption(
+      new Option("--verify", "explain how to compare the address with a Ledger device's screen").conflicts(
+        "subaddress",
+      ),
+    )
+    .addHelpText(
+      "after",
+      examples("mobilecoin account address alice", "mobilecoin account address alice --subaddress 5"),
+    )
+    .action(async (name: string, options: SubaddressOptions) => (await load(options)).address(name, options));
+
+  addSubaddressOption(addWalletOptions(account.command("balance <name>")))
+    .description("show an account's balance across all subaddresses, scanning with its view key")
+    .option(
+      "--search-subaddresses <count>",
+      "search this many subaddresses if the account was paid at an unknown one",
+      parseWholeNumber(0, Number.MAX_SAFE_INTEGER),
+    )
+    .addHelpText(
+      "after",
+      examples("mobilecoin account balance devnet-0", "mobilecoin account balance alice --subaddress shop"),
+    )
+    .action(async (name: string, options: SubaddressOptions) => (await load(options)).balance(name, options));
+
+  addWalletOptions(account.command("subaddresses <name>"))
+    .description("list an account's subaddresses with the amount received and the balance of each")
+    .addHelpText("after", examples("mobilecoin account subaddresses alice"))
+    .action(async (name: string, options: WalletOptions) =>
+      (await load(options)).subaddresses(name, options),
+    );
+
+  addJsonOption(addAccountOptions(account.command("new-subaddress <name> [for]")))
+    .description("create and name an account's next subaddress, for example one per customer")
+    .addHelpText(
+      "after",
+      examples("mobilecoin account new-subaddress alice", "mobilecoin account new-subaddress alice shop"),
+    )
+    .action(async (name: string, subaddress: string | undefined, options: AccountOptions) =>
+      (await load(options)).makeSubaddress(name, subaddress, options),
+    );
+
+  addAccountOptions(account.command("show-phrase <name>"))
+    .description("show an account's recovery phrase, after a confirmation")
+    .option("--reveal", "print the recovery phrase without a confirmation, even to a file or a pipe")
+    .addHelpText("after", examples("mobilecoin account show-phrase alice"))
+    .action(async (name: string, options: ShowPhraseOptions) =>
+      (await manage()).showPhrase(await scopeFor(options), name, options),
+    );
+
+  addAccountOptions(account.command("change-passphrase <name>"))
+    .alias("change-password")
+    .description("change the password that encrypts an account's key file, or set one if it has none")
+    .option(
+      "--new-passphrase-file <file>",
+      "read the new passphrase from this file (default: $MC_CHANGED_PASSWORD, or prompt)",
+    )
+    .addHelpText("after", examples("mobilecoin account change-passphrase alice"))
+    .action(async (name: string, options: ChangePassphraseOptions) =>
+      (await manage()).changePassphrase(await scopeFor(options), name, options),
+    );
+
+  addFogOptions(addAccountOptions(account.command("remove <name>")))
+    .description("delete an account's keys from this computer, after checking for funds and pending payments")
+    .addOption(ledgerDbOption())
+    .option("-y, --yes", "remove the account without a confirmation, unless there is a warning")
+    .option("--force", "remove the account without a confirmation, even if there is a warning")
+    .option("--offline", "skip the check for funds and pending payments, which counts as a warning")
+    .addHelpText("after", examples("mobilecoin account remove alice --network testnet"))
+    .action(async (name: string, options: RemoveOptions) =>
+      (await manage()).removeAccount(await scopeFor(options), name, options),
+    );
+}
+
+function addSubaddressOption(command: Command): Command {
+  return command.option("--subaddress <which>", "subaddress index or name");
+}
+
+function parseAccountIndex(text: string): number {
+  if (!/^\d{1,10}$/.test(text) || Number(text) > 0xffff_ffff) {
+    throw new InvalidArgumentError("Expected a whole number. Most accounts use index 0.");
+  }
+  return Number(text);
+}

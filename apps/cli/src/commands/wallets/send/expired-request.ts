@@ -1,0 +1,19 @@
+import { UserError } from "@mobilecoin-ts/operations";
+import { isLinkExpired, readLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
+import type { WalletSession } from "../../../wallet/wallet-session.ts";
+import { isRetry } from "./repeated-request.ts";
+import { NOT_SENT } from "./review-payment.ts";
+
+/** Checks the deadline of the link in `--to`. @throws UserError if it has passed, and the key would make a new payment */
+export async function requireUnexpiredLink(
+  { wallet }: WalletSession,
+  link: string,
+  idempotencyKey: string,
+): Promise<void> {
+  const terms = readLinkTerms(link);
+  if (terms.expiresAt === undefined || !isLinkExpired(terms, Date.now())) return;
+  if (await isRetry(wallet, idempotencyKey)) return;
+  throw new UserError(`the payment link expired at ${new Date(terms.expiresAt * 1000).toISOString()}`, {
+    advice: `ask the recipient for a new link, or to pay late, pass only the part before "?" to --to; ${NOT_SENT}`,
+  });
+}
