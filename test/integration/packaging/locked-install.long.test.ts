@@ -138,10 +138,10 @@ test("a failed installation leaves the earlier one in place", async () => {
 });
 
 test.runIf(process.platform === "linux")(
-  "a Fog host restarts its parts from its own release during an upgrade from 0.8 and a rollback",
+  "a Fog host restarts its parts from its own release during an upgrade from 0.12 and a rollback",
   { timeout: 900_000 },
   async () => {
-    const old = otherCommit("0.8");
+    const old = otherCommit("0.12");
     const OLD = await packCommit(old);
     const cwd = mkdtempSync(join(directory, "upgrade-"));
     const options = {
@@ -173,7 +173,7 @@ test.runIf(process.platform === "linux")(
     await oldHost.says(/Fog is ready/);
 
     await installWith(root, "--no-switch", tarballs.whole);
-    expect(await shell("mobilecoin --version")).toContain("0.8.0");
+    expect(await shell("mobilecoin --version")).toContain("0.12.0");
     await crashPart(oldHost);
 
     await installWith(root, tarballs.whole);
@@ -182,13 +182,13 @@ test.runIf(process.platform === "linux")(
 
     oldHost.kill("SIGTERM");
     await oldHost.ended;
-    // The ingest enclave has changed since 0.8, and a trial cannot change its enclave.
+    // A release may change the ingest enclave, and a trial cannot change its enclave.
     await shell(`mv fog old-trial; ${init}`);
     await using host = startShell("exec mobilecoin fog run", options);
     await host.says(/Fog is ready/);
     await installWith(root, OLD);
-    expect(await shell("mobilecoin --version")).toContain("0.8.0");
-    expect(new Set(readdirSync(join(cwd, RELEASES)))).toEqual(new Set(["0.8.0", version]));
+    expect(await shell("mobilecoin --version")).toContain("0.12.0");
+    expect(new Set(readdirSync(join(cwd, RELEASES)))).toEqual(new Set(["0.12.0", version]));
     await crashPart(host);
   },
 );
