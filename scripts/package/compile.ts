@@ -140,8 +140,8 @@ interface Compilation {
 }
 
 /**
- * Compiles a source file, lowering any syntax that the oldest supported engines do not implement. tsconfig.json
- * restricts the sources to ES2024 built-ins, plus the disposable stacks, which only servers use.
+ * Compiles a source file, lowering any syntax that the oldest supported engines do not implement. It adds no
+ * built-ins: tsconfig.portable.json restricts portable code to ES2024's, plus the disposable stacks, which only servers use.
  */
 async function javaScriptOf(
   source: string,

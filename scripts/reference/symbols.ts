@@ -12,8 +12,10 @@ export interface ModuleExport {
 
 /** Loads the modules with these absolute paths, with the checkout's compiler options. */
 export function loadProgram(root: string, files: readonly string[]): ts.Program {
-  const { config } = ts.readConfigFile(join(root, "tsconfig.json"), ts.sys.readFile);
-  const { options } = ts.convertCompilerOptionsFromJson(config.compilerOptions, root);
+  const read = (name: string) => ts.readConfigFile(join(root, name), ts.sys.readFile).config.compilerOptions;
+  // This version of TypeScript does not know the libraries that only servers use.
+  const { lib } = read("tsconfig.portable.json");
+  const { options } = ts.convertCompilerOptionsFromJson({ ...read("tsconfig.json"), lib }, root);
   return ts.createProgram(files, options);
 }
 

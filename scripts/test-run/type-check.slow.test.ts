@@ -1,4 +1,4 @@
-import { existsSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { createDirectory } from "./testing/repository.ts";
@@ -9,6 +9,7 @@ const OPTIONS = { strict: true, noEmit: true, allowImportingTsExtensions: true, 
 
 const FILES = {
   "tsconfig.json": JSON.stringify({ compilerOptions: OPTIONS, include: ["src"] }),
+  "tsconfig.portable.json": JSON.stringify({ compilerOptions: OPTIONS, files: ["src/source.ts"] }),
   "node_modules/library/index.d.ts": "export declare const size: number;\n",
   "src/globals.d.ts": "declare const limit: number;\n",
   "src/augments.ts":
@@ -58,4 +59,51 @@ test.each([
 
   writeFileSync(join(root, STATE), '{"version":');
   expect(await checkTypes(root)).toMatch(error);
+});
+
+/** Returns a project with the repository's configuration and dependencies, in which each of the files has `source`. */
+function createConfiguredProject(paths: readonly string[], source: string): string {
+  const repository = join(import.meta.dirname, "../..");
+  const configs = ["tsconfig.json", "tsconfig.portable.json"];
+  const { root } = createDirectory({
+    "package.json": '{ "type": "module" }',
+    ...Object.fromEntries(configs.map((name) => [name, readFileSync(join(repository, name), "utf8")])),
+    ...Object.fromEntries(paths.map((path) => [path, source])),
+  });
+  symlinkSync(join(repository, "node_modules"), join(root, "node_modules"), "junction");
+  return root;
+}
+
+test("only code that browsers load is held to their built-ins", async () => {
+  const portable = [
+    "apps/wallet/src/new.tsx",
+    "packages/base/crypto/src/new.ts",
+    "packages/protocol/ledger/src/blocks/new.ts",
+    "packages/wallet/client/src/react/new.ts",
+    "packages/wallet/sdk/src/new.ts",
+  ];
+  const forNode = [
+    "apps/cli/src/new.ts",
+    "packages/base/crypto/src/new.test.ts",
+    "packages/fog/view/src/new.ts",
+    "packages/wallet/sdk/src/files/new.ts",
+    "packages/wallet/service/src/new.ts",
+  ];
+  const uses = [
+    "new Uint8Array(1).toHex();",
+    "new Map<string, number>().getOrInsert('a', 1);",
+    "Temporal.Now.instant();",
+    "RegExp.escape('a');",
+    "[1].values().toArray();",
+  ];
+  const errors = await checkTypes(createConfiguredProject([...portable, ...forNode], uses.join("\n")));
+  expect(errors.match(/^\S+\(\d+(?=,)/gm)).toEqual(
+    portable.flatMap((path) => uses.map((_, index) => `${path}(${index + 1}`)),
+  );
+  expect(errors).toContain("tsconfig.portable.json");
+});
+
+test("no code can use Math.sumPrecise, the part of ES2026 that Node.js 26 lacks", async () => {
+  const root = createConfiguredProject(["apps/cli/src/new.ts"], "Math.sumPrecise([1]);");
+  expect(await checkTypes(root)).toMatch(/^apps\/cli\/src\/new\.ts.*sumPrecise/);
 });
