@@ -3,11 +3,14 @@ import type { KnipConfig } from "knip";
 
 /** The repository's manifest is that of the published package, and names what the packages in it use. */
 const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
+/** One manifest lists the tools for all of the setup's scripts. */
+const setup = JSON.parse(readFileSync("scripts/setup/package.json", "utf8"));
 
 const config: KnipConfig = {
   // Optional peer dependencies are imported on demand, by the features that need them.
   // The manifest's import subpaths name built files, which only the published package has.
   rules: { optionalPeerDependencies: "off", subpaths: "off" },
+  ignoreDependencies: Object.keys(setup.dependencies),
   ignoreBinaries: [
     "getent",
     "mobilecoin",
@@ -84,9 +87,8 @@ const config: KnipConfig = {
       // The SDK declares whatwg-url-minimum. The packaging script only reads its license.
       ignoreDependencies: ["@biomejs/biome", "preact", "whatwg-url-minimum", ...Object.keys(dependencies)],
     },
-    "scripts/pinned-node": {
-      entry: ["*.d.mts"],
-      ignoreDependencies: [/^node-/],
+    "scripts/setup": {
+      entry: ["*.ts"],
     },
     "packages/*/*": {
       project: ["src/**/*.ts", "!src/generated/**"],

@@ -18,9 +18,7 @@ updates:
         dependency-type: development
         update-types: [minor, patch]
     ignore:
-      # The pinned Node.js binaries and their types stay on one major version.
-      - dependency-name: "node-*64"
-        update-types: ["version-update:semver-major"]
+      # The types stay on the oldest major version of Node.js that the project supports.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
 

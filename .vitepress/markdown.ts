@@ -49,7 +49,7 @@ export function renderDiagrams(md: MarkdownRenderer): void {
 }
 
 /** The HTML that pages use on purpose. Anything else in angle brackets is a placeholder or a type parameter. */
-const INTENDED_HTML = /^(?!<)|^<(!--|\/?(a|br|sub|sup)[ />])/;
+export const INTENDED_HTML = /^(?!<)|^<(!--|\/?(a|br|sub|sup)[ />])/;
 
 /** Stops Vue from interpreting `<placeholder>` and `{{ … }}` in text and inline code. */
 export function escapeVueSyntax(md: MarkdownRenderer): void {

@@ -1,21 +1,15 @@
-// The entry point of every npm command. It is plain JavaScript because it runs on the system's Node.js before the
-// pinned version is installed. The system's version can be as old as the one in `devEngines`. All other scripts are
-// TypeScript and run on the Node.js that `findNode` selects.
-import { spawn, spawnSync } from "node:child_process";
-import { createHash } from "node:crypto";
+// The entry point of every npm command. It is plain JavaScript so that it can report a Node.js that cannot run the
+// other scripts, which are TypeScript.
+import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { findNode, linkPinnedNode, pinnedNode } from "./pinned-node/find-node.mjs";
-import { describeInstall } from "./pinned-node/install-progress.mjs";
-import { npmCommand } from "./pinned-node/npm-command.mjs";
 
 // Without a listener, Node.js opens an unauthenticated debugger on this signal.
 process.on("SIGUSR1", () => {});
 
 const root = fileURLToPath(new URL("..", import.meta.url));
-const installStamp = join(root, "node_modules/.mobilecoin-install");
 
 const [task, ...args] = process.argv.slice(2);
 const entries = {
@@ -38,47 +32,69 @@ const entries = {
   prepare: ["scripts/package.ts", "--prepare"],
 };
 
+// npm prefers a Node.js in node_modules, where release 0.12 installed one. The setup deletes it, so switch to npm's own.
+const npmNode = process.env.npm_node_execpath ?? process.execPath;
+if (isDependency(process.execPath) && !isDependency(npmNode)) {
+  await run(["scripts/run.mjs", ...process.argv.slice(2)], { stdio: "inherit" }, npmNode);
+  process.exit();
+}
+
 requireNode();
 const entry = entries[task ?? ""];
 if (entry === undefined) {
   fail(`unknown task "${task ?? ""}"; expected one of: ${Object.keys(entries).join(", ")}`);
 }
-linkPinnedNode(root);
+const isProduct = task === "mobilecoin" || task === "devnet";
+// The compile cache halves the startup time of commands, and the tests start hundreds of them.
+process.env.NODE_COMPILE_CACHE ??= join(root, ".state/compile-cache");
 if (task === "prepare") {
   const packed = process.env.npm_package_resolved;
   // `npm_package_resolved` is unset if npm runs this script after installing dependencies. It is "null" if npm is only
   // linking to this directory.
-  if (packed === undefined) writeFileSync(installStamp, manifestHash());
+  if (packed === undefined) await setUp("--record-install");
   if (packed === undefined || packed === "null") process.exit();
   // Unset the variable, so that the nested install is not mistaken for packing.
   delete process.env.npm_package_resolved;
 }
-const node = await installAndFindNode();
-// The compile cache halves the startup time of commands, and the tests start hundreds of them.
-process.env.NODE_COMPILE_CACHE ??= join(root, ".state/compile-cache");
-run(node, ["--disable-sigusr1", "scripts/setup.ts"], "Setup");
-if (entry.length > 0) await runForUser(entry);
+await (isProduct ? setUp("--omit-dev") : setUp());
+if (entry.length > 0) await run([...entry, ...args], { stdio: "inherit", ...commandContext() });
 
-function requireNode() {
-  const { runtime } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")).devEngines;
-  const least = Number(/\d+/.exec(runtime.version)?.[0]);
-  if (Number.parseInt(process.versions.node, 10) >= least) return;
-  fail(`Node.js ${least} or later is required, but ${process.execPath} is ${process.versions.node}`);
+function isDependency(path) {
+  return path.startsWith(join(root, "node_modules"));
 }
 
-/** Runs the command, then exits with the same status or signal. */
-async function runForUser(entry) {
-  const child = spawn(node, ["--disable-sigusr1", join(root, entry[0]), ...entry.slice(1), ...args], {
-    stdio: "inherit",
-    ...commandContext(),
-  });
+function requireNode() {
+  const { engines } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
+  const least = Number(engines.node.replace(">=", ""));
+  if (Number.parseInt(process.versions.node, 10) < least) {
+    fail(`Node.js ${least} or later is required, but ${process.execPath} is ${process.versions.node}`);
+  }
+
+  const missing = [];
+  if (!process.features.typescript) missing.push("TypeScript type stripping");
+  if (process.getBuiltinModule("node:sqlite") === undefined) missing.push("node:sqlite");
+  if (missing.length === 0) return;
+  fail(
+    `${process.execPath} lacks ${missing.join(" and ")}, which a clone requires. Some Linux distributions build ` +
+      "Node.js that way. Install Node.js from https://nodejs.org, or remove the flag that disables the feature from " +
+      "NODE_OPTIONS.",
+  );
+}
+
+function setUp(...flags) {
+  return run(["scripts/setup.ts", ...flags], { cwd: root, stdio: ["ignore", 2, 2] });
+}
+
+/** Runs a script, and forwards signals to it. If it fails, this process exits with the same status or signal. */
+async function run([script, ...scriptArgs], options, node = process.execPath) {
+  const child = spawn(node, ["--disable-sigusr1", join(root, script), ...scriptArgs], options);
   const forward = (signal) => child.kill(signal);
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"];
   for (const signal of signals) process.on(signal, forward);
   const [status, signal] = await once(child, "exit");
   for (const signal of signals) process.off(signal, forward);
   if (signal !== null) process.kill(process.pid, signal);
-  else process.exit(status);
+  if (status !== 0) process.exit(status ?? 1);
 }
 
 /**
@@ -86,104 +102,9 @@ async function runForUser(entry) {
  * user passes must resolve against the user's working directory. Only the default data directory stays in the clone.
  */
 function commandContext() {
-  if (task !== "mobilecoin" && task !== "devnet") return { cwd: root };
+  if (!isProduct) return { cwd: root };
   const env = { MOBILECOIN_DATA_DIR: join(root, "devnet-data"), ...process.env };
   return { cwd: process.env.INIT_CWD ?? process.cwd(), env };
-}
-
-/** Installs the dependencies if they are out of date, and returns the path of a Node.js that can run the sources. */
-async function installAndFindNode() {
-  const wanted = manifestHash();
-  const hasPinnedNode = () => existsSync(pinnedNode(root));
-  if (existsSync(installStamp) && readFileSync(installStamp, "utf8") === wanted) {
-    const { path, problem } = findNode(root);
-    if (path !== undefined) return path;
-    if (hasPinnedNode()) fail(problem);
-  }
-  process.stderr.write("Installing packages (about a minute the first time) ...\n");
-  if (!(await npmInstall())) {
-    fail(
-      "failed to install packages; see npm's error above. Common causes are no connection to the package registry, " +
-        "a proxy that npm is not configured for (npm config set proxy), or a full disk. Fix the problem and run " +
-        "the command again.",
-    );
-  }
-  linkPinnedNode(root);
-  writeFileSync(installStamp, wanted);
-  const { path, problem } = findNode(root);
-  if (path === undefined) fail(problem);
-  if (!hasPinnedNode() || path !== realpathSync(pinnedNode(root))) {
-    process.stderr.write(`The pinned Node.js is not available on this machine. Using ${path} instead.\n`);
-  }
-  return path;
-}
-
-/**
- * Installs the dependency versions in the lockfile. It logs progress every few seconds, because npm prints nothing
- * without a terminal. It does not use `npm ci`, which rejects a lockfile if the registry that it was created against is
- * missing another platform's binaries.
- */
-function npmInstall() {
-  const child = spawn(
-    ...npmCommand(root, [
-      "install",
-      "--no-save",
-      // No dependency needs its install script, and the scripts fail if the pinned Node.js cannot start.
-      "--ignore-scripts",
-      "--no-audit",
-      "--no-fund",
-      "--loglevel=error",
-      // The dependencies run on the pinned Node.js version, not on the version that installs them.
-      "--engine-strict=false",
-    ]),
-  );
-  const { packages } = JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8"));
-  const start = Date.now();
-  const ticker = setInterval(() => {
-    const seconds = Math.round((Date.now() - start) / 1000);
-    process.stderr.write(`  ${seconds} s: ${describeInstall(root, packages)}\n`);
-  }, 5000);
-  return new Promise((resolve) => {
-    child.once("error", (error) => {
-      process.stderr.write(`${error.message}\n`);
-      clearInterval(ticker);
-      resolve(false);
-    });
-    child.once("close", (code) => {
-      clearInterval(ticker);
-      resolve(code === 0);
-    });
-  });
-}
-
-/**
- * Returns a hash of the lockfile and manifests. If a pull changes the dependencies, the new hash triggers an install.
- */
-function manifestHash() {
-  const hash = createHash("sha256");
-  const manifests = ["package.json", "package-lock.json"];
-  const directories = (directory) =>
-    existsSync(join(root, directory))
-      ? readdirSync(join(root, directory), { withFileTypes: true })
-          .filter((entry) => entry.isDirectory())
-          .map((entry) => `${directory}/${entry.name}`)
-          .sort()
-      : [];
-  const layers = directories("packages");
-  for (const directory of [...layers, ...[...layers, "apps", "scripts"].flatMap(directories)]) {
-    manifests.push(`${directory}/package.json`);
-  }
-  for (const manifest of manifests) {
-    const path = join(root, manifest);
-    if (existsSync(path)) hash.update(manifest).update(readFileSync(path));
-  }
-  return hash.digest("hex");
-}
-
-function run(command, commandArgs, what) {
-  const result = spawnSync(command, commandArgs, { cwd: root, stdio: ["ignore", 2, 2] });
-  if (result.status !== 0)
-    fail(`${what} failed (exit ${result.status ?? result.signal}); see the error above.`);
 }
 
 function fail(message) {

@@ -44,7 +44,7 @@ export async function buildApp(name: AppName, folder: string): Promise<readonly 
   );
   for (const file of readdirSync(join(root, source, "static"))) files.set(file, read(`static/${file}`));
   if (name === "tour") {
-    const guides = await renderGuides(readInput, sheet);
+    const guides = renderGuides(readInput, sheet);
     for (const [path, content] of guides) files.set(path, content);
   }
   const serviceWorker = `${source}/src/service-worker.ts`;

@@ -8,7 +8,7 @@ const ORIGIN = "http://devnet.test";
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url));
 const findLinks = (html: string) =>
   Array.from(html.matchAll(/<(?:a href|img src)="([^"]+)"/g), ([, href = ""]) => href);
-const files = await renderGuides(read, "files/main.css");
+const files = renderGuides(read, "files/main.css");
 const pages = [...files.keys()].filter((path) => path.endsWith(".html"));
 const readPage = (path: string) => files.get(path)?.toString() ?? "";
 

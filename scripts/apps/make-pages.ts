@@ -3,8 +3,9 @@
  * changed.
  */
 import { createHash } from "node:crypto";
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { FileLock, writeFileAtomicallySync } from "@mobilecoin-ts/runtime/files";
 import type { AppName } from "./build-app.ts";
 
 const root = join(import.meta.dirname, "../..");
@@ -17,12 +18,16 @@ export const PAGES_FOLDER = join(folder, "pages");
 const TOOLS = [
   "package.json",
   "node_modules/esbuild/package.json",
+  "node_modules/markdown-it/package.json",
   "node_modules/rolldown/package.json",
-  "node_modules/vitepress/package.json",
   ".vitepress/markdown.ts",
   "scripts/package/documentation.ts",
-  ...["build-app", "bundler", "guides", "licences", "policy"].map((name) => `scripts/apps/${name}.ts`),
+  ...["build-app", "bundler", "guide-markdown", "guides", "licences", "policy"].map(
+    (name) => `scripts/apps/${name}.ts`,
+  ),
 ];
+
+const LOCK_TIMEOUT_MS = 600_000;
 
 /** The inputs of an app's last build. */
 interface Stamp {
@@ -32,10 +37,21 @@ interface Stamp {
 
 for (const name of ["wallet", "explorer", "tour"] as const satisfies readonly AppName[]) {
   const stampFile = join(folder, `${name}.inputs`);
-  if (isCurrent(stampFile)) continue;
+  if (!isCurrent(stampFile)) await build(name, stampFile);
+}
+
+/** Builds an app, unless another process does so first. Tests import this module without holding the setup's lock. */
+async function build(name: AppName, stampFile: string): Promise<void> {
+  mkdirSync(join(root, ".state"), { recursive: true });
+  using resources = new DisposableStack();
+  const lock = new FileLock(join(root, ".state/pages.lock"), LOCK_TIMEOUT_MS);
+  resources.defer(() => lock.close());
+  if (!lock.take()) throw new Error("timed out waiting for another process to build the web apps");
+  if (isCurrent(stampFile)) return;
+
   const { buildApp } = await import("./build-app.ts");
   const inputs = [...(await buildApp(name, join(PAGES_FOLDER, name))), ...TOOLS];
-  writeFileSync(stampFile, JSON.stringify({ inputs, hash: hashOf(inputs) } satisfies Stamp));
+  writeFileAtomicallySync(stampFile, JSON.stringify({ inputs, hash: hashOf(inputs) } satisfies Stamp));
   process.stderr.write(`web app ${name}: built\n`);
 }
 

@@ -41,7 +41,7 @@ const PUBLIC_SUBPATHS = [
 
 const root = join(import.meta.dirname, "../..");
 const directories = packagesOf(root).map(({ folder }) => folder);
-const declared = [".", ...directories].flatMap((directory) => {
+const declared = [".", "scripts/setup", ...directories].flatMap((directory) => {
   const { dependencies, devDependencies } = readManifest(join(root, directory));
   return Object.entries({ ...dependencies, ...devDependencies }).map(([name, range]) => ({
     directory,

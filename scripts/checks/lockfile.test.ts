@@ -14,7 +14,7 @@ const lockedPackage = z.object({
   resolved: z.string().optional(),
   integrity: z.string().optional(),
   link: z.boolean().optional(),
-  optional: z.boolean().optional(),
+  dev: z.boolean().optional(),
   os: names.optional(),
   cpu: names.optional(),
   optionalDependencies: z.record(z.string(), z.string()).default({}),
@@ -56,7 +56,7 @@ test.each([
     dependencies.some(({ name, locked }) => locked?.cpu && name !== WINDOWS_ONLY),
   );
   expect(native.map(({ path }) => path)).toEqual(
-    expect.arrayContaining(["node_modules/lmdb", "scripts/pinned-node"]),
+    expect.arrayContaining(["node_modules/lmdb", "node_modules/esbuild"]),
   );
   const unsupported = native.filter(
     ({ dependencies }) =>
@@ -65,12 +65,9 @@ test.each([
   expect(unsupported.map(({ path }) => path)).toEqual([]);
 });
 
-test("the pinned Node.js is optional and installs where the scripts look for it", () => {
-  const pins = Object.entries(packages["scripts/pinned-node"]?.optionalDependencies ?? {});
-  expect(pins).not.toEqual([]);
-  for (const [name, version] of pins) {
-    expect(packages[`node_modules/${name}`], name).toMatchObject({ version, optional: true });
-  }
+test("a devnet installs no test tool", () => {
+  const tools = ["@biomejs/biome", "playwright-core", "selenium-webdriver", "vitepress", "vitest"];
+  expect(tools.filter((name) => !packages[`node_modules/${name}`]?.dev)).toEqual([]);
 });
 
 test("downloaded packages have a hash and no registry address", () => {

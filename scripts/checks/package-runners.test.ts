@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import { PAGES, root } from "../../.vitepress/pages.ts";
 
 /** The commands that come from the package of the same name. */
-const SAME_NAME = new Set(["expo", "install-expo-modules", "jest", "node", "vite", "vitest"]);
+const SAME_NAME = new Set(["expo", "install-expo-modules", "jest", "vite", "vitest"]);
 const RUNNER = /\b(?:npx|bunx|pnpx|npm exec|(?:pnpm|yarn) dlx)\s+((?:-\S+\s+)*)([@\w][\w/@-]*)/g;
 
 function findUnsafeCommands(text: string): string[] {

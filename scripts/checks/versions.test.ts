@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { VERSION } from "@mobilecoin-ts/runtime/version";
 import { expect, test } from "vitest";
+import { readImageNodeVersion } from "../release/image-node.ts";
 import { planVersionChange } from "../release/version-copies.ts";
 import { packagesOf } from "./layers.ts";
 
@@ -14,7 +15,6 @@ interface Manifest {
   /** The repository's manifest. */
   readonly devEngines: { readonly runtime: { readonly version: string } };
   readonly browserslist: readonly string[];
-  readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
 const manifest = (directory: string): Manifest => JSON.parse(textOf(`${directory}package.json`));
@@ -31,16 +31,13 @@ test("every copy of the version matches the one that programs report", () => {
 
 test("the documented minimum engine versions match the manifest", () => {
   const { engines, devEngines, browserslist } = manifest("");
-  const pin = manifest("scripts/pinned-node/");
   const major = /^>=(\d+)$/.exec(engines.node)?.[1];
-  expect([devEngines.runtime.version, pin.engines.node]).toEqual([engines.node, engines.node]);
+  expect(devEngines.runtime.version).toBe(engines.node);
   for (const page of ["README.md", "CONTRIBUTING.md", "docs/install.md"]) {
     expect(textOf(page), page).toContain(`Node.js ${major} or later`);
   }
   expect(textOf("README.md").toLowerCase()).toContain(`${browserslist.join(", ")} or later`);
-  for (const [name, version] of Object.entries(pin.optionalDependencies ?? {})) {
-    expect(version.split(".")[0], name).toBe(major);
-  }
+  expect(readImageNodeVersion(fileURLToPath(root)).split(".")[0], "the container image").toBe(major);
   for (const { folder } of packagesOf(fileURLToPath(root))) {
     expect([folder, manifest(`${folder}/`).engines.node]).toEqual([folder, engines.node]);
   }

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { updateRootManifest } from "../package/manifests.ts";
-import { npmCommand } from "../pinned-node/npm-command.mjs";
+import { npmCommand } from "../setup/npm-command.ts";
 import { findUnlockedManifests } from "./lockfile.ts";
 
 const root = join(import.meta.dirname, "../..");

@@ -84,7 +84,7 @@ for (const { name, packages } of wanted) {
   }
 }
 if (selected.includes("client") || selected.includes("runtimes")) {
-  await withDevnet([whole], versions.pinned, async (_directory, network) => {
+  await withDevnet([whole], versions.current, async (_directory, network) => {
     if (selected.includes("client")) await checkClient(network);
     if (selected.includes("runtimes")) await checkRuntimes(network);
   });
@@ -109,7 +109,7 @@ async function checkClient(network: InstalledNetwork): Promise<void> {
 async function checkRuntimes(network: InstalledNetwork): Promise<void> {
   using app = mkdtempDisposableSync(join(tmpdir(), "install-test-runtimes-"));
   const directory = app.path;
-  await installIn(directory, [whole, client], versions.pinned);
+  await installIn(directory, [whole, client], versions.current);
 
   for (const runtime of RUNTIMES) {
     for (const name of ["mobilecoin-ts", CLIENT])

@@ -93,7 +93,7 @@ describe("the installed package", () => {
   });
 
   test("runs a network and pays on the oldest and newest Node.js versions", async () => {
-    for (const payer of [node.oldest, node.pinned]) {
+    for (const payer of [node.oldest, node.current]) {
       expect(await payOver(network, { folder: directory, node: payer })).toBe("12.5 MOB\n");
     }
   });

@@ -22,7 +22,7 @@ export interface OtherCommit {
   readonly name: string;
   /** The root of the commit's checkout. */
   readonly directory: string;
-  /** The path of the commit's pinned Node.js, or of the running Node.js if the pinned version is not installed. */
+  /** The path of the Node.js that the commit pins and has installed, as releases up to 0.12 do, or else of the running one. */
   readonly node: string;
   /**
    * Copies a file or directory from this checkout into the other commit's checkout, so that the copied code imports

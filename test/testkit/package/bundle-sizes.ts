@@ -26,7 +26,7 @@ export function readReleasedSizes(version = RELEASES.at(-1)?.version): BundleSiz
   const file = join(import.meta.dirname, "../../..", directory, SIZES_FILE);
   if (!existsSync(file))
     throw new Error(
-      `${directory} has no ${SIZES_FILE}: run npx node test/integration/record-release/main.ts ${directory} sizes`,
+      `${directory} has no ${SIZES_FILE}: run node test/integration/record-release/main.ts ${directory} sizes`,
     );
   return z.record(z.string(), z.int().positive()).parse(JSON.parse(readFileSync(file, "utf8")));
 }

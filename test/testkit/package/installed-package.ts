@@ -17,14 +17,14 @@ const run = promisify(execFile);
 export interface NodeVersions {
   /** The oldest supported version. */
   readonly oldest: string;
-  /** The version that the checkout pins. */
-  readonly pinned: string;
+  /** The version that runs the tests. */
+  readonly current: string;
 }
 
 /** Returns the supported Node.js versions to test on, installing the oldest if necessary. */
 export async function nodeVersions(): Promise<NodeVersions> {
   const oldest = await installNode(readManifest(root).engines.node.replace(">=", ""));
-  return { oldest, pinned: dirname(process.execPath) };
+  return { oldest, current: dirname(process.execPath) };
 }
 
 /** Installs a Node.js version such as "26" or "24.24" into `.state`, once, and returns the directory of its executable. */
