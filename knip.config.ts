@@ -93,8 +93,11 @@ const config: KnipConfig = {
     "packages/*/*": {
       project: ["src/**/*.ts", "!src/generated/**"],
     },
-    "packages/{devnet,operations}": {
+    "packages/devnet": {
       project: ["src/**/*.ts", "!src/generated/**"],
+    },
+    "packages/operations": {
+      project: ["src/**/*.ts"],
     },
     "packages/fog/oblivious": {
       entry: ["scripts/*.ts"],
