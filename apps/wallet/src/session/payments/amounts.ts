@@ -1,3 +1,4 @@
+import { decodeDetail } from "@mobilecoin-ts/sdk/internal/values";
 import type { PagePayment } from "../session.ts";
 
 export interface PaymentAmounts {
@@ -8,9 +9,10 @@ export interface PaymentAmounts {
 }
 
 /** Returns the amounts that describe a payment to the user. */
-export function amountsOf({ purpose, amount, detail, fee = 0n }: PagePayment): PaymentAmounts {
+export function amountsOf(payment: PagePayment): PaymentAmounts {
+  const { purpose, amount, fee = 0n } = payment;
   if (purpose === "merge" || purpose === "cancelSwap" || purpose === "adopted") return { amount: undefined };
-  if (purpose !== "swap") return { amount };
-  const [value = 0n, tokenId = 0n] = detail.split(" ").map(BigInt);
-  return { amount, received: { value: value - fee, tokenId } };
+  const { received } = decodeDetail(payment);
+  if (received === undefined) return { amount };
+  return { amount, received: { value: received.value - fee, tokenId: received.tokenId } };
 }

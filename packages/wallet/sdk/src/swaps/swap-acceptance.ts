@@ -1,5 +1,6 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { EmptyMemoBuilder, type SignedContingentInput, sciKeyImage } from "@mobilecoin-ts/transaction";
+import { encodeDetail } from "../payments/model/detail.ts";
 import { idOfSpending } from "../payments/model/payment-ids.ts";
 import { requiredOutputsOf } from "../payments/plan/inputs.ts";
 import type { Intent } from "../payments/plan/intent.ts";
@@ -24,7 +25,7 @@ export function acceptanceIntent(
 ): Intent {
   const { tokenId } = gives;
   const change = partial && { value: partial.maxFill - (fill ?? partial.maxFill), tokenId };
-  const detail = `${gives.value} ${tokenId}`;
+  const detail = encodeDetail({ received: gives });
   return {
     // The id includes a required output's public key, because a maker can offer the same output several times with
     // different payees.

@@ -7,6 +7,7 @@ import {
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount } from "@mobilecoin-ts/transaction";
 import type { AccountKeys } from "../../signing/account-keys.ts";
+import { decodeDetail } from "./detail.ts";
 
 export const PURPOSES = [
   "pay",
@@ -89,15 +90,14 @@ export function legsOf(account: AccountKeys, terms: PaymentTerms, fee: bigint): 
   const own = (role: Leg["role"], amount: Amount, index = CHANGE_SUBADDRESS) => [
     { role, amount, recipient: account.subaddress(index) },
   ];
+  const { received } = decodeDetail(terms);
+  if (received !== undefined)
+    return own("swapLeg", { value: received.value - fee, tokenId: received.tokenId });
   switch (terms.purpose) {
     case "pay":
       return payeesOf(terms);
     case "fundGift":
       return own("gift", { value, tokenId }, GIFT_CODE_SUBADDRESS);
-    case "swap": {
-      const [received = 0n, receivedToken = 0n] = terms.detail.split(" ").map(BigInt);
-      return own("swapLeg", { value: received - fee, tokenId: receivedToken });
-    }
     case "adopted":
       return [];
     case "claimGift":
@@ -110,13 +110,14 @@ export function legsOf(account: AccountKeys, terms: PaymentTerms, fee: bigint): 
 let burnKeys: string | undefined;
 
 /** Returns one leg for each recipient in `terms`, in the same order. */
-export function payeesOf({ recipients, amount, tokenId, detail }: PaymentTerms): readonly Leg[] {
-  const values = recipients.length <= 1 ? [amount] : detail.split(" ").map(BigInt);
+export function payeesOf(terms: PaymentTerms): readonly Leg[] {
+  const { recipients, tokenId } = terms;
+  const { amounts } = decodeDetail(terms);
   burnKeys ??= keysOf(burnAddress());
   return recipients.map((recipient, i) => ({
     role: keysOf(recipient) === burnKeys ? "burn" : "payee",
     recipient,
-    amount: { value: values[i]!, tokenId },
+    amount: { value: amounts[i]!, tokenId },
   }));
 }
 
