@@ -2,27 +2,36 @@
  * JavaScript callers have no type checks, and the reference's methods ignore unknown parameters. The client therefore
  * checks each argument itself, before it sends a request.
  */
-import { findFieldProblem, isObject, nearestNames, readField } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  findFieldProblem,
+  isObject,
+  nearestNames,
+  readField,
+  TYPES,
+  type ValueType,
+} from "@mobilecoin-ts/sdk/internal/values";
 
-const TYPES = {
-  string: ["a string", (value) => typeof value === "string"],
-  boolean: ["true or false", (value) => typeof value === "boolean"],
-  integer: [
-    "a bigint, a decimal string or a whole number below 2^53",
-    (value) => typeof value === "bigint" || typeof value === "string" || Number.isSafeInteger(value),
-  ],
-  number: ["a number of at least 0", (value) => typeof value === "number" && value >= 0],
-  function: ["a function", (value) => typeof value === "function"],
-  signal: ["an AbortSignal", (value) => typeof readField(value, "throwIfAborted") === "function"],
-  array: ["an array", Array.isArray],
-  object: ["an object", isObject],
+/** The SDK's types, and those that the service's client checks differently. */
+const FIELD_TYPES = {
+  string: TYPES.string,
+  boolean: TYPES.boolean,
+  function: TYPES.function,
+  // The client calls this method, which some polyfills lack.
+  signal: { ...TYPES.signal, accepts: (value) => typeof readField(value, "throwIfAborted") === "function" },
+  integer: {
+    expected: "a bigint, a decimal string or a whole number below 2^53",
+    accepts: (value) => typeof value === "bigint" || typeof value === "string" || Number.isSafeInteger(value),
+  },
+  number: { expected: "a number of at least 0", accepts: (value) => typeof value === "number" && value >= 0 },
+  array: { expected: "an array", accepts: Array.isArray },
+  object: { expected: "an object", accepts: isObject },
   /** A field that its reader checks. */
-  any: ["", () => true],
-} satisfies Record<string, readonly [expected: string, accepts: (value: unknown) => boolean]>;
+  any: { expected: "", accepts: () => true },
+} satisfies Record<string, ValueType>;
 
 /** The type of each field of an argument. */
 export interface Fields {
-  readonly [name: string]: keyof typeof TYPES | Fields;
+  readonly [name: string]: keyof typeof FIELD_TYPES | Fields;
 }
 
 /** An object that a caller may pass whole, such as a response. Its other fields describe it, and are not parameters. */
@@ -78,8 +87,8 @@ export function findProblem(
     const field = readField(value, name);
     if (field === undefined) continue;
     if (typeof type === "object") problem ??= findProblem(field, name, type);
-    else if (!TYPES[type][1](field))
-      problem ??= `expected ${name} to be ${TYPES[type][0]}, got a ${typeof field}`;
+    else if (!FIELD_TYPES[type].accepts(field))
+      problem ??= `expected ${name} to be ${FIELD_TYPES[type].expected}, got a ${typeof field}`;
   }
   return problem;
 }
