@@ -7,6 +7,9 @@ const replace = (file: string, find: string, replacement: string) => [
   { file: `${PAYMENTS}/${file}`, find, replace: replacement },
 ];
 
+/** Removes the journal's assertions, for a bug that they would catch before the oracle can. */
+const NO_ASSERTIONS = replace("journal/state.ts", "assertChange(record, next);", "");
+
 /** Planted bugs, which the small scenarios must find. */
 export const MUTATIONS: readonly Mutation<Property>[] = [
   {
@@ -63,7 +66,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
       "journal/state.ts",
       'if (liveAttempts(record).some(({ isExposed }) => isExposed)) return { state: { kind: "abandoned" } };',
       "",
-    ),
+    ).concat(NO_ASSERTIONS),
   },
   {
     // A prepared payment is unpaid even if the caller has a copy of its transaction.
@@ -99,7 +102,7 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
       "journal/state.ts",
       'return { state: { kind: "abandoned" }, attempts: exposed(attempts) };',
       'return { state: { kind: "void", reason: "keyReused", isCancelled: true } };',
-    ),
+    ).concat(NO_ASSERTIONS),
   },
   {
     // A new request reopens a stopped payment that can still land.

@@ -6,6 +6,7 @@
 
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { CodedError } from "@mobilecoin-ts/runtime";
+import { assertInvariant } from "@mobilecoin-ts/runtime/internal";
 import { greatest } from "./block-ranges.ts";
 import { RecoveryError } from "./error.ts";
 import {
@@ -272,14 +273,10 @@ function keyInUse(key: Uint8Array, reason: string): KeyChangeError {
 }
 
 function assertInvariants(before: IngressKeyRecord, after: IngressKeyStatus, { kind }: KeyRequest): void {
-  const assert = (holds: boolean, invariant: string): void => {
-    if (!holds)
-      throw new Error(`internal error: the ${kind} request would violate the rule that ${invariant}`);
-  };
-  assert(after.startBlock === before.startBlock, "a key's start block never changes");
-  assert(after.publicKeyExpiry >= before.publicKeyExpiry, "a key's expiry never shrinks");
-  assert(after.lost || !before.lost, "a lost key stays lost");
+  assertInvariant(after.startBlock === before.startBlock, "a key's start block never changes");
+  assertInvariant(after.publicKeyExpiry >= before.publicKeyExpiry, "a key's expiry never shrinks");
+  assertInvariant(after.lost || !before.lost, "a lost key stays lost");
   if (after.publicKeyExpiry === before.publicKeyExpiry || kind === "writeBack") return;
-  assert(!isFinished(before), "a finished key gains no blocks");
-  assert(!before.lost || kind === "cover", "only a restore extends a missed range");
+  assertInvariant(!isFinished(before), "a finished key gains no blocks");
+  assertInvariant(!before.lost || kind === "cover", "only a restore extends a missed range");
 }

@@ -9,6 +9,11 @@ export function valueSet<V>(values: Iterable<V>, compare: Compare<V>): ValueSet<
   return sorted.filter((value, i) => i === 0 || compare(sorted[i - 1] as V, value) !== 0);
 }
 
+/** Returns whether a list is in ascending order and has no duplicates. */
+export function isValueSet<V>(list: readonly V[], compare: Compare<V>): boolean {
+  return list.every((value, i) => i === 0 || compare(list[i - 1] as V, value) < 0);
+}
+
 /** Returns the first position, starting at `from`, whose value is not less than `value`. */
 function findPosition<V>(set: ValueSet<V>, value: V, from: number, compare: Compare<V>): number {
   // Sets mostly overlap, so a walk over two of them usually finds the value at the first position.

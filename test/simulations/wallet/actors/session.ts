@@ -1,4 +1,5 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
+import { isInvariantError } from "@mobilecoin-ts/runtime/internal";
 import {
   type Clock,
   type FogAccess,
@@ -89,13 +90,14 @@ export class Session {
     this.world.history.requests.push({ store: this.parts.store, intent });
   }
 
-  /** Makes an SDK call and returns its outcome. Reports a violation if the call throws an error that has no code. */
+  /** Makes an SDK call and returns its outcome. Reports a violation if an assertion fails, or an error has no code. */
   async attempt<T>(label: string, call: () => Promise<T>): Promise<Outcome<T>> {
     try {
       return { value: await call() };
     } catch (error) {
-      if (!(error instanceof CodedError)) {
-        this.fail("unexpectedError", `${label} threw ${error instanceof Error ? error.stack : error}`);
+      if (!(error instanceof CodedError) || isInvariantError(error)) {
+        const fault = error instanceof CodedError ? error.cause : error;
+        this.fail("unexpectedError", `${label} threw ${fault instanceof Error ? fault.stack : fault}`);
         return { code: "unexpected" };
       }
       this.log(`${label} throws ${error.code}`);

@@ -7,8 +7,9 @@
 import { setImmediate } from "node:timers/promises";
 import { equalBytes, readU64be, readU64le } from "@mobilecoin-ts/crypto";
 import { type Block, type BlockContents, type BlockData, LedgerError } from "@mobilecoin-ts/ledger";
+import { assertInvariant } from "@mobilecoin-ts/runtime/internal";
 import { txOutHash } from "@mobilecoin-ts/transaction";
-import { BLOCK_COUNT_KEY, STORED_COUNT_KEY, TX_OUT_COUNT_KEY } from "../count-keys.ts";
+import { BLOCK_COUNT_KEY, readBlockCount, STORED_COUNT_KEY, TX_OUT_COUNT_KEY } from "../count-keys.ts";
 import { MintStore } from "../mint-store.ts";
 import { storeError } from "../store-error.ts";
 import { integerKey, type LedgerTables } from "../tables.ts";
@@ -239,6 +240,8 @@ export class DeferredBlocks {
     let index = from;
     try {
       tables.write(() => {
+        assertInvariant(from === readBlockCount(tables), "blocks become visible in order");
+        assertInvariant(to <= this.storedCount(), "only stored blocks become visible");
         for (; index < to; index++) {
           const minting = {
             mintTxs: mints.mintTxs(index),

@@ -1,10 +1,11 @@
-import { bytesToHex, compareBytes, u64le } from "@mobilecoin-ts/crypto";
+import { bytesToHex, compareBytes, equalBytes, u64le } from "@mobilecoin-ts/crypto";
 import { type Block, blockCodec, NO_PARENT_ID } from "@mobilecoin-ts/ledger";
+import { assertInvariant } from "@mobilecoin-ts/runtime/internal";
 import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";
 import { BLOCK_COUNT_KEY, readBlockCount, STORED_COUNT_KEY, TX_OUT_COUNT_KEY } from "../count-keys.ts";
 import { MetadataStore } from "../metadata-store.ts";
 import { MintStore } from "../mint-store.ts";
-import { storeError } from "../store-error.ts";
+import { corruptBlockError, storeError } from "../store-error.ts";
 import { txOutsByBlockCodec } from "../stored-records.ts";
 import { integerKey, type LedgerTables, readIntegerKey } from "../tables.ts";
 import { TxOutStore } from "../tx-out-store.ts";
@@ -22,6 +23,20 @@ export interface RangeResult {
 }
 
 type Tip = Pick<Block, "index" | "id" | "version">;
+
+/** An accepted block, with the global index of its first output. */
+interface PlacedBlock {
+  readonly block: PreparedBlock;
+  readonly rows: BlockRows;
+  readonly txOutIndex: bigint;
+}
+
+/** The end of the ledger before a range is appended. */
+interface RangeStart {
+  readonly first: bigint;
+  readonly firstTxOutIndex: bigint;
+  readonly parent: Tip | undefined;
+}
 
 /** Appends ranges of blocks to a ledger's tables (03 section 2.9.1). A single block is a range of one. */
 export class RangeWriter {
@@ -51,9 +66,10 @@ export class RangeWriter {
       const first = this.#clearPosition(isDeferred);
       this.#tables.write(() => {
         const firstTxOutIndex = isDeferred ? this.#txOuts.countBefore(first) : this.#txOuts.count();
-        const indexed: { block: PreparedBlock; rows: BlockRows; txOutIndex: bigint }[] = [];
+        const indexed: PlacedBlock[] = [];
         let txOutIndex = firstTxOutIndex;
-        let latest: Tip | undefined = this.#readLatest(first);
+        const parent = this.#readLatest(first);
+        let latest: Tip | undefined = parent;
         // The indexes come first, so that their pages lie together. Every range rewrites many of them, and the kernel
         // writes back their neighbors too.
         for (const block of blocks) {
@@ -75,10 +91,11 @@ export class RangeWriter {
         this.#tables.put("counts", isDeferred ? STORED_COUNT_KEY : BLOCK_COUNT_KEY, count);
         if (isDeferred) new IndexRuns(this.#tables.absoluteDirectory).write(indexed);
         else this.#tables.put("txOutCounts", TX_OUT_COUNT_KEY, integerKey(txOutIndex));
+        this.#assertAppended({ first, firstTxOutIndex, parent }, indexed, isDeferred);
       });
       return { count: blocks.length };
     } catch (error) {
-      // The write itself has failed, for example because the disk is full.
+      // The write itself has failed, for example because the disk is full, or an assertion has failed.
       if (accepted === blocks.length) return { count: 0, error };
       const earlier = this.append(blocks.slice(0, accepted), isDeferred);
       return earlier.count < accepted ? earlier : { count: accepted, error };
@@ -109,7 +126,55 @@ export class RangeWriter {
     const value = this.#tables.get("blocks", integerKey(count - 1n));
     if (value === undefined)
       throw storeError("NotFound", `block ${count - 1n} not found`, { index: count - 1n });
-    return blockCodec.decode(value);
+    const block = blockCodec.decode(value);
+    if (block.index !== count - 1n)
+      throw corruptBlockError(count - 1n, `its header has the index ${block.index}`);
+    return block;
+  }
+
+  /**
+   * Throws unless the uncommitted rows continue the ledger. It reads back only the ends of the range, so that a long sync
+   * pays nothing per block. Invalid blocks and a damaged header have already been rejected with a `LedgerError`.
+   */
+  #assertAppended(start: RangeStart, placed: readonly PlacedBlock[], isDeferred: boolean): void {
+    let end = start.first;
+    let txOutEnd = start.firstTxOutIndex;
+    for (const { block, rows } of placed) {
+      assertInvariant(block.index === end, "block indices are contiguous");
+      assertInvariant(
+        [rows.hashes, rows.publicKeys, rows.merkleLeaves].every(
+          ({ length }) => length === rows.outputs.length,
+        ),
+        "each output has its index keys and one Merkle leaf",
+      );
+      end += 1n;
+      txOutEnd += BigInt(rows.outputs.length);
+    }
+
+    const readHeader = (index: bigint) => {
+      const value = this.#tables.get("blocks", integerKey(index));
+      assertInvariant(value !== undefined, "each appended block has a header");
+      return blockCodec.decode(value);
+    };
+    const { parentId } = readHeader(start.first);
+    assertInvariant(
+      equalBytes(parentId, start.parent?.id ?? NO_PARENT_ID),
+      "a stored header links to its parent",
+    );
+    const checkedId = placed.at(-1)?.block.id ?? NO_PARENT_ID;
+    assertInvariant(
+      equalBytes(readHeader(end - 1n).id, checkedId),
+      "the stored header is the one that was checked",
+    );
+
+    const count = this.#tables.get("counts", isDeferred ? STORED_COUNT_KEY : BLOCK_COUNT_KEY);
+    assertInvariant(
+      count !== undefined && readIntegerKey(count) === end,
+      "the block count ends at the last block",
+    );
+    assertInvariant(this.#txOuts.countBefore(end) === txOutEnd, "the last block ends at the last output");
+    if (!isDeferred)
+      assertInvariant(this.#txOuts.count() === txOutEnd, "the output count ends at the last output");
   }
 
   #requireAppendable(

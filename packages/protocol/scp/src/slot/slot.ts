@@ -2,13 +2,20 @@ import { ScpError } from "../error.ts";
 import { ballotLists, isValidMessage, type Message, nominatedLists } from "../message.ts";
 import { isValidQuorumSet, nodeKey } from "../quorum-set.ts";
 import { compareTopics, type Topic, topicsEqual } from "../topic.ts";
-import { difference, union, type ValueSet, valueSet } from "../value-set.ts";
+import { difference, isValueSet, union, type ValueSet, valueSet } from "../value-set.ts";
 import { BallotProtocol } from "./ballot-protocol.ts";
 import type { SlotConfig } from "./config.ts";
 import { HeardMessages } from "./heard-messages.ts";
+import { assertBallotChange, assertNominationChange } from "./invariants.ts";
 import { Nomination } from "./nomination.ts";
 import { SharedLists } from "./shared-lists.ts";
-import { initialSlotState, type Phase, type SlotState } from "./state.ts";
+import {
+  type BallotState,
+  initialSlotState,
+  type NominationState,
+  type Phase,
+  type SlotState,
+} from "./state.ts";
 import { statementOf, stateNominations } from "./statement.ts";
 import { SlotTimers, type TimerChange, type TimerName } from "./timers.ts";
 
@@ -29,6 +36,9 @@ export class Slot<V> {
   readonly #timers: SlotTimers;
   readonly #nomination: Nomination<V>;
   readonly #ballots: BallotProtocol<V>;
+  /** The state after the last input that preserved the invariants. A host can read and store only this state. */
+  #checkedNomination: NominationState<V>;
+  #checkedBallots: BallotState<V>;
   #lastSent: Topic<V> | undefined;
   /** The values that have already passed validation. */
   #valid: ValueSet<V> = [];
@@ -56,6 +66,8 @@ export class Slot<V> {
     this.#ballots = new BallotProtocol(config, this.#heard, this.#timers, this.#nomination, state, (values) =>
       this.#canFormBlock(values),
     );
+    this.#checkedNomination = this.#nomination.state;
+    this.#checkedBallots = this.#ballots.state;
     this.#lastSent = state.lastSent;
     this.#isResumed = this.#hasMissedValues = state.isResumed === true;
   }
@@ -72,8 +84,8 @@ export class Slot<V> {
   /** A copy of the slot's complete state. */
   get state(): SlotState<V> {
     // List the fields explicitly. Spreading is several times slower, and hosts read the state after every input.
-    const { w, x, y, z, leaders, round } = this.#nomination.state;
-    const { phase, b, p, pp, h, c, ballotTimeouts, told } = this.#ballots.state;
+    const { w, x, y, z, leaders, round } = this.#checkedNomination;
+    const { phase, b, p, pp, h, c, ballotTimeouts, told } = this.#checkedBallots;
     const state: SlotState<V> = {
       slotIndex: this.slotIndex,
       phase,
@@ -171,8 +183,10 @@ export class Slot<V> {
    * cannot retract it after a restart, and its other statements may be needed for a quorum.
    */
   #hasUsableValues(message: Message<V>): boolean {
-    if (!nominatedLists(message).every((list) => this.#isValid(list))) return false;
-    const { lostValues } = this.#config;
+    const { rules, lostValues } = this.#config;
+    // A node's decoder sorts nominations, but another host may not, and the set operations depend on the order.
+    if (!nominatedLists(message).every((list) => isValueSet(list, rules.compare) && this.#isValid(list)))
+      return false;
     const unverified = ballotLists(message).filter((list) => !this.#isValid(list));
     if (!unverified.every((list) => list.some((value) => lostValues?.isMissing(value)))) return false;
     if (unverified.length > 0) this.#hasMissedValues = true;
@@ -203,16 +217,24 @@ export class Slot<V> {
   /** Returns the slot's current statement if it has changed (04 section 2.4.9), and the timer changes. */
   #effects(): SlotEffects<V> {
     const { compare } = this.#config.rules;
+    const nomination = this.#nomination.state;
+    const ballots = this.#ballots.state;
+    assertNominationChange(this.#checkedNomination, nomination, compare);
+    assertBallotChange(this.#checkedBallots, ballots, compare);
+    this.#checkedNomination = nomination;
+    this.#checkedBallots = ballots;
+
     const timers = this.#timers.takeChanges();
     const topic = this.#ballots.isVacant
-      ? stateNominations(this.#nomination.state)
-      : statementOf(this.#nomination.state, this.#ballots.state, compare);
+      ? stateNominations(nomination)
+      : statementOf(nomination, ballots, compare);
     if (topic === undefined) return { message: undefined, timers };
     if (this.#lastSent !== undefined && topicsEqual(topic, this.#lastSent, compare)) {
       return { message: undefined, timers };
     }
     this.#lastSent = topic;
     this.#ballots.remember(topic);
+    this.#checkedBallots = this.#ballots.state;
     return { message: this.#toMessage(topic), timers };
   }
 

@@ -366,8 +366,8 @@ export class Pipeline {
       ended ??= record;
       done.abort();
     });
-    let blocked: SdkError | undefined;
-    const onBlocked = (error: SdkError) => {
+    let blocked: unknown;
+    const onBlocked = (error: unknown) => {
       blocked = error;
       done.abort();
     };

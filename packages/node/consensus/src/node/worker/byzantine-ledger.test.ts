@@ -1,4 +1,5 @@
 import { EnclaveError } from "@mobilecoin-ts/enclave";
+import { assertInvariant } from "@mobilecoin-ts/runtime/internal";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import type { ConsensusMessage, ConsensusValue } from "../../messages/index.ts";
 import { mintConfigTx } from "../testing/test-mints.ts";
@@ -145,6 +146,18 @@ describe("a node with an empty quorum set", () => {
     expect(node.onBlock).not.toHaveBeenCalled();
     await node.advanceUntil(() => expect(node.onBlock).toHaveBeenCalled());
   });
+});
+
+test("a node stops if an assertion fails while it catches up", async () => {
+  begin(4);
+  node.catchUp.mockImplementation(async () => {
+    assertInvariant(false, "no bug is planted");
+  });
+  node.receive(vote(7));
+  await node.advanceUntil(() => expect(node.onFatal).toHaveBeenCalled());
+  expect(String(node.onFatal.mock.calls[0])).toContain("no bug is planted");
+  expect(node.catchUp).toHaveBeenCalledOnce();
+  node.onFatal.mockClear();
 });
 
 test("a node that falls behind waits ten seconds, catches up, and rejoins consensus", async () => {

@@ -3,6 +3,7 @@ import type { Block } from "@mobilecoin-ts/ledger";
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import type { LedgerSync, NetworkStateTracker } from "@mobilecoin-ts/ledger-sync";
 import type { Clock } from "@mobilecoin-ts/runtime";
+import { isInvariantError } from "@mobilecoin-ts/runtime/internal";
 import type { NodeLog } from "../node-log.ts";
 import type { NodeMetrics } from "../node-metrics.ts";
 import type { TxManager } from "../tx-manager.ts";
@@ -35,7 +36,7 @@ export interface CatchingUpOptions {
   /** Resolves when nothing else depends on the ledger's height, so that an attempt can append blocks. */
   readonly beforeAttempt: () => Promise<void>;
   readonly onAttemptEnd: () => void;
-  /** Called if `beforeAttempt` or `onBlock` throws. */
+  /** Called if `beforeAttempt` or `onBlock` throws, or if an assertion fails. */
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -141,6 +142,7 @@ export class CatchingUp {
       await ledgerSync.attempt(Math.min(SYNC_CHUNK, Number(remaining)), interrupted);
       this.#state = afterSyncAttempt(failures, true, clock.now());
     } catch (error) {
+      if (isInvariantError(error)) throw error;
       if (signal.aborted) return;
       if (!interrupted.aborted)
         log.warn({ err: error, failures: failures + 1 }, "failed to catch up; retrying");

@@ -1,4 +1,6 @@
 /** The payment state machine. See docs/internals/adr/0007 for a diagram and the reasoning behind each transition. */
+
+import { assertInvariant } from "@mobilecoin-ts/runtime/internal";
 import type { BlockIndex, TxOut } from "@mobilecoin-ts/transaction";
 import { SdkError } from "../../error.ts";
 import {
@@ -279,7 +281,48 @@ export function transition(
   const allAttempts = recordAttempts(record.allAttempts, record.attempts, attempts, wasPending);
   const cancelRequest = changes.cancelRequest ?? (isStopped ? record.cancelRequest : undefined);
   const revision = record.revision + 1;
-  return { ...record, ...changes, allAttempts, discards, cancelRequest, isWaitDiscarded, revision };
+  const next = { ...record, ...changes, allAttempts, discards, cancelRequest, isWaitDiscarded, revision };
+  assertChange(record, next);
+  return next;
+}
+
+/**
+ * Throws unless a change preserves the journal's invariants. They constrain only the change, so they hold for any stored
+ * record and any event. Two open payments may share an input, for example if one was adopted, and a retry can reopen a void
+ * payment, so neither has a rule.
+ */
+export function assertChange(before: PaymentRecord, after: PaymentRecord): void {
+  assertInvariant(before.state.kind !== "paid", "a paid payment never changes");
+  assertInvariant(
+    (after.generation ?? -1) >= (before.generation ?? -1),
+    "a lock's generation never decreases",
+  );
+  if (after.cancelRequest !== undefined)
+    assertInvariant(!isOpen(after) || after.state.kind === "abandoned", "a stopped payment is not sent");
+
+  if (after.terms !== before.terms && findOutcome(before) === "unknown") {
+    // A retry may change the subaddress, and a cancellation may change its token.
+    const { tokenId, changeSubaddress } = before.terms;
+    assertInvariant(
+      canonicalTerms({ ...after.terms, tokenId, changeSubaddress }) === canonicalTerms(before.terms),
+      "payees and amounts never change while a payment can land",
+    );
+  }
+
+  if (after.state.kind === "paid") return;
+  for (const { id, isExposed } of liveAttempts(before)) {
+    if (!isExposed && before.state.kind !== "pending") continue;
+    // Signing changes an attempt's id, and an identical rebuild repeats it.
+    const kept = after.attempts.filter((attempt) => attempt.id === id || attempt.unsignedId === id);
+    assertInvariant(kept.length > 0, "a transaction that can land stays in the journal");
+    if (kept.some(({ failure }) => failure !== undefined)) continue;
+    assertInvariant(isOpen(after), "a payment stays open while its transaction can land");
+    if (isExposed)
+      assertInvariant(
+        kept.some((attempt) => attempt.isExposed || attempt.id !== id),
+        "an exposed transaction stays exposed",
+      );
+  }
 }
 
 /** Returns whether an event can reopen a payment that the wallet is not sending. */

@@ -1,7 +1,8 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
 import { abortable, pause } from "@mobilecoin-ts/runtime";
-import { isCodedError, type SdkError } from "../../error.ts";
+import { isInvariantError } from "@mobilecoin-ts/runtime/internal";
+import { isCodedError } from "../../error.ts";
 import { isBlockedByAttestation } from "../../network/untrusted-enclave.ts";
 import { outcomeUnknown } from "../model/errors.ts";
 import type { WaitOptions } from "../model/prepared-payment.ts";
@@ -27,8 +28,8 @@ const ROUND_WAIT_MS = 5_000;
 const MAX_CATCH_UP_SYNCS = 20;
 
 interface Waiter extends WaitOptions {
-  /** Called each time that background tracking finds that untrusted enclaves block the payment. */
-  readonly onBlocked: (error: SdkError) => void;
+  /** Called each time that background tracking finds that untrusted enclaves or a failed assertion block the payment. */
+  readonly onBlocked: (error: unknown) => void;
 }
 
 export interface TrackerOptions extends SubmissionContext, PaceOptions {
@@ -357,7 +358,7 @@ export class Tracker {
         // The merges of a round share their first sync.
         const isSyncDue = () => intent?.hasSuccessor === undefined || sync.latest === latest;
         await this.#run(submission, () => false, { signal, onRetry, isSyncDue }).catch((error: unknown) => {
-          if (isBlockedByAttestation(error))
+          if (isBlockedByAttestation(error) || isInvariantError(error))
             for (const waiter of this.#listWaiters(submission.id)) waiter.onBlocked(error);
           return pause(clock, UNREADABLE_PAUSE_MS, signal);
         });
