@@ -1,4 +1,4 @@
-import { PollPacer } from "@mobilecoin-ts/operations/fog-host/servers";
+import { PollPacer } from "@mobilecoin-ts/operations/fog-host/for-devnet";
 import { blockEvents } from "../nodes/block-events.ts";
 
 /** How long the services poll at their normal rate after a block. */

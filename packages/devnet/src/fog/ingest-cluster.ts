@@ -4,7 +4,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { EnclaveSite } from "@mobilecoin-ts/enclave";
 import type { BlockProvider } from "@mobilecoin-ts/fog-blocks";
 import { IngestError, type IngestServer } from "@mobilecoin-ts/fog-ingest";
-import { IngestSlots } from "@mobilecoin-ts/operations/fog-host/servers";
+import { IngestSlots } from "@mobilecoin-ts/operations/fog-host/for-devnet";
 import type { IngressKeyRecord, RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { type Logger, type MetricsRegistry, type Sleep, sleep } from "@mobilecoin-ts/service";
 import { readAdminToken } from "@mobilecoin-ts/service/internal";

@@ -11,9 +11,10 @@ import {
 } from "@mobilecoin-ts/ledger";
 import { sampleChain } from "@mobilecoin-ts/ledger/testing";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { exportArchive, nextBlockToExport, readArchiveFiles } from "./archive-directory.ts";
+import { exportArchive, nextBlockToExport } from "./export-archive.ts";
 import { importArchive, openArchives } from "./import-archive.ts";
 import { LedgerStore } from "./ledger-store.ts";
+import { readArchiveFiles } from "./read-archive-files.ts";
 import { integerKey, LedgerTables } from "./tables.ts";
 import { verifyLedger } from "./verify/verify-ledger.ts";
 

@@ -1,9 +1,9 @@
-export { exportArchive, readArchiveFiles } from "./archive-directory.ts";
 export { nextBlockOnDisk, openArchiveFileOnDisk } from "./archive-disk.ts";
 export { convertLedgerToReference } from "./convert-to-reference.ts";
 export { type ConversionOptions, createDatabase } from "./create-database.ts";
 export { explainFailedWrite } from "./disk-space.ts";
 export { type Environment, hasEnvironment, openEnvironment } from "./environment.ts";
+export { exportArchive } from "./export-archive.ts";
 export { LEDGER_FORMAT_VERSION } from "./format-version.ts";
 export { importArchive, openArchives } from "./import-archive.ts";
 export {
@@ -14,6 +14,7 @@ export {
 export { mergedArchiveOf, mergedArchiveParts } from "./merged-archive.ts";
 export { OldDataFile } from "./old-data-file.ts";
 export { copyOriginLedger } from "./origin-ledger.ts";
+export { readArchiveFiles } from "./read-archive-files.ts";
 export type { ActiveMintConfig, ActiveMintConfigs } from "./stored-records.ts";
 export { SpilledHistory } from "./verify/spilled-history.ts";
 export { blocksOf, verifyLedger } from "./verify/verify-ledger.ts";

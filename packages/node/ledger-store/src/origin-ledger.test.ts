@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { sampleChain } from "@mobilecoin-ts/ledger/testing";
 import { open } from "lmdb";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { exportArchive } from "./archive-directory.ts";
+import { exportArchive } from "./export-archive.ts";
 import { LedgerStore } from "./ledger-store.ts";
 import { copyOriginLedger } from "./origin-ledger.ts";
 import { verifyLedger } from "./verify/verify-ledger.ts";
