@@ -15,6 +15,7 @@ const lockedPackage = z.object({
   integrity: z.string().optional(),
   link: z.boolean().optional(),
   dev: z.boolean().optional(),
+  devOptional: z.boolean().optional(),
   os: names.optional(),
   cpu: names.optional(),
   optionalDependencies: z.record(z.string(), z.string()).default({}),
@@ -69,6 +70,23 @@ test("a devnet installs no test tool", () => {
   const tools = ["@biomejs/biome", "playwright-core", "selenium-webdriver", "vitepress", "vitest"];
   expect(tools.filter((name) => !packages[`node_modules/${name}`]?.dev)).toEqual([]);
 });
+
+test.each(["wallet", "explorer", "tour"])(
+  "a devnet installs every package that the %s is built from",
+  (app) => {
+    const stamp = readFileSync(
+      new URL(`../../apps/cli/src/generated/${app}.inputs`, import.meta.url),
+      "utf8",
+    );
+    const { inputs } = z.object({ inputs: z.array(z.string()) }).parse(JSON.parse(stamp));
+    const used = Object.entries(packages).filter(
+      ([path]) => path.includes("node_modules/") && inputs.some((input) => input.startsWith(`${path}/`)),
+    );
+    expect(used).not.toEqual([]);
+    const omitted = used.filter(([, { dev, devOptional }]) => dev || devOptional).map(([path]) => path);
+    expect(omitted, "add them to the app's dependencies").toEqual([]);
+  },
+);
 
 test("downloaded packages have a hash and no registry address", () => {
   const invalid = Object.entries(packages).filter(
