@@ -12,6 +12,9 @@ declare module "vitest" {
 // Timeouts catch hangs and do not measure speed. A busy machine can be ten times slower than an idle one.
 const TIMEOUT_MS = 300_000;
 
+/** A unit test waits only for work in its own process, which takes milliseconds, so a broken condition can fail early. */
+const UNIT = { expect: { poll: { timeout: 10_000, interval: 1 } } };
+
 /**
  * These tiers run together, with more workers than cores, because their processes often wait for each other. Vitest caps
  * a percentage at the number of cores. It starts the projects in alphabetical order, so the slow tier's short files keep
@@ -70,8 +73,8 @@ function defineReloadTests(
 export default defineConfig({
   test: {
     projects: [
-      defineTier("unit"),
-      defineReloadTests("unit"),
+      defineTier("unit", UNIT),
+      defineReloadTests("unit", UNIT),
       defineTier("slow", WAITING),
       defineReloadTests("slow", WAITING),
       defineTier("upstream"),

@@ -1,7 +1,6 @@
 import { SdkError } from "@mobilecoin-ts/sdk";
 import { expect, test, vi } from "vitest";
 import { PayoutGuard } from "../../../packages/wallet/service/src/guard/payout-guard.ts";
-import { eventually } from "../../../packages/wallet/service/src/testing/eventually.ts";
 import { FEE, MOB } from "../../../packages/wallet/service/src/testing/test-engine.ts";
 import { checkFinalCancellations, openExchange, STOPPED } from "./exchange.ts";
 
@@ -56,7 +55,7 @@ test("a cancel ends an approved sweep in its merges, and its approval", async ()
   await http("/approvals", { id: Number((await sweep()).facts.approval), approve: true });
   ledger.fate = "forgotten";
   const sweeping = sweep();
-  await eventually(() => expect(ledger.proposed).not.toEqual([]));
+  await expect.poll(() => ledger.proposed).not.toEqual([]);
   expect(await cancel("a")).toMatchObject({ outcome: "unpaid" });
   expect(await sweeping).toMatchObject(STOPPED);
   ledger.fate = "appended";
@@ -72,7 +71,7 @@ test("a shutdown ends a sweep in its merges with an unknown outcome, and a repea
     call("build_and_submit_sweep", { idempotency_key: "a", recipient_public_address: recipient }, apiKey);
   ledger.fate = "forgotten";
   const sweeping = sweep();
-  await eventually(() => expect(ledger.proposed).not.toEqual([]));
+  await expect.poll(() => ledger.proposed).not.toEqual([]);
   await restart();
   expect(await sweeping).toMatchObject({
     code: "OutcomeUnknown",
@@ -82,9 +81,7 @@ test("a shutdown ends a sweep in its merges with an unknown outcome, and a repea
   ledger.fate = "appended";
   await ledger.propose(ledger.proposed[0]!);
   await sync();
-  await eventually(async () =>
-    expect(await sweep()).toMatchObject({ transaction_log: { status: "succeeded" } }),
-  );
+  await expect.poll(() => sweep()).toMatchObject({ transaction_log: { status: "succeeded" } });
 });
 
 test("a cancel ends the calls that are waiting for the network", async () => {
@@ -96,10 +93,10 @@ test("a cancel ends the calls that are waiting for the network", async () => {
   // The first call waits before it reaches the account, and the second one in the guard.
   const early = call("build_and_submit_transaction", { ...order("a"), fee_token_id: "0" });
   const late = call("build_transaction", order("b", 6n));
-  await eventually(() => expect(stalled.mock.calls.length).toBeGreaterThan(1));
+  await expect.poll(() => stalled.mock.calls.length).toBeGreaterThan(1);
   const cancelling = [cancel("a"), cancel("b")];
   expect(await early).toMatchObject(STOPPED);
-  await eventually(async () => expect(await engine.account(accountId).mayLand("b")).toBe(false));
+  await expect.poll(async () => await engine.account(accountId).mayLand("b")).toBe(false);
   resolve(state);
   expect(await late).toMatchObject(STOPPED);
   expect(await Promise.all(cancelling)).toMatchObject([{ outcome: "unpaid" }, { outcome: "unpaid" }]);
@@ -113,7 +110,7 @@ test("a call that a cancel has ended requests no approval once the network respo
   const { promise, resolve } = Promise.withResolvers<typeof state>();
   const stalled = vi.spyOn(engine, "networkState").mockReturnValue(promise);
   const building = call("build_transaction", order("a", 6n));
-  await eventually(() => expect(stalled).toHaveBeenCalled());
+  await expect.poll(() => stalled).toHaveBeenCalled();
   // The guard learns of the cancel only after the call has ended.
   const { recordCancellation } = PayoutGuard.prototype;
   vi.spyOn(PayoutGuard.prototype, "recordCancellation").mockImplementationOnce(async function (

@@ -4,10 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { backUpWalletService, restoreWalletService, startWalletService } from "@mobilecoin-ts/wallet-service";
-import { expect, onTestFinished } from "vitest";
+import { expect, onTestFinished, vi } from "vitest";
 import { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { printableAddress } from "../../../packages/wallet/service/src/model/shapes.ts";
-import { eventually } from "../../../packages/wallet/service/src/testing/eventually.ts";
 import { FEE, MOB, synced } from "../../../packages/wallet/service/src/testing/test-engine.ts";
 
 const OPERATOR = "the operator's key";
@@ -90,11 +89,14 @@ export async function openExchange({ isOverFog = false, databaseUrl, outputs = 3
     pay: (key: string, mob?: bigint) => call("build_and_submit_transaction", order(key, mob)),
     /** Repeats a final cancellation until the ledger has decided it. */
     settle: (key: string, params: object = {}, apiKey?: string) =>
-      eventually(async () => {
-        const result = await cancel(key, { final: true, ...params }, apiKey);
-        expect(["paid", "unpaid"], JSON.stringify(result)).toContain(result.outcome);
-        return result;
-      }),
+      vi.waitFor(
+        async () => {
+          const result = await cancel(key, { final: true, ...params }, apiKey);
+          expect(["paid", "unpaid"], JSON.stringify(result)).toContain(result.outcome);
+          return result;
+        },
+        { timeout: 60_000 },
+      ),
     listApprovals: async () => (await http("/approvals/pending")).approvals,
     async advance(blocks: number) {
       for (let i = 0; i < blocks; i++) ledger.fund(customer, [1n]);

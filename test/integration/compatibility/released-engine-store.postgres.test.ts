@@ -17,7 +17,6 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { z } from "zod";
 import { openEngineOn } from "../../../packages/wallet/service/src/engine/open-engine.ts";
 import { openDatabase } from "../../../packages/wallet/service/src/operations/startup/open-directory.ts";
-import { eventually } from "../../../packages/wallet/service/src/testing/eventually.ts";
 import { FEE, MOB, synced } from "../../../packages/wallet/service/src/testing/test-engine.ts";
 import { createLedger } from "../record-release/ledger-vectors.ts";
 import { dumpStore, loadStore, storeOnChainSchema } from "../record-release/store-records.ts";
@@ -60,9 +59,7 @@ async function expectWhole(engine: WalletEngine, ledger: MemoryLedger, { blocks,
   const { reads, accounts } = engine;
   expect(accounts.map(({ name }) => name)).toEqual(["hot", "cold"]);
   const account = accounts[0]!;
-  await eventually(async () =>
-    expect(await reads.transactionLog(logIds[1])).toMatchObject({ status: "succeeded" }),
-  );
+  await expect.poll(() => reads.transactionLog(logIds[1])).toMatchObject({ status: "succeeded" });
 
   for (const [i, id] of logIds.entries()) {
     const idempotencyKey = `withdrawal-${i + 1}`;

@@ -21,7 +21,6 @@ import { type Connection, compile } from "../../../packages/wallet/service/src/s
 import { RecordStore } from "../../../packages/wallet/service/src/storage/database/record-store.ts";
 import { createMark } from "../../../packages/wallet/service/src/storage/restore-mark.ts";
 import { ApiClient } from "../../../packages/wallet/service/src/testing/api-client.ts";
-import { eventually } from "../../../packages/wallet/service/src/testing/eventually.ts";
 import { copyDatabase, memoryDatabase } from "../../../packages/wallet/service/src/testing/test-database.ts";
 import { synced, testEngine } from "../../../packages/wallet/service/src/testing/test-engine.ts";
 import { Fixture, KEY, LIFETIME, OTHER_TERMS, OWNER, PAYEE, TERMS, testTable, WAITS } from "./fixture.ts";
@@ -213,7 +212,7 @@ const SITUATIONS: Record<string, Situation> = {
     const before = await countRecords();
     void service.request(PAY, toParams(TERMS));
     service.hasRunningCall = true;
-    await eventually(async () => expect(await countRecords()).toBeGreaterThan(before));
+    await expect.poll(() => countRecords()).toBeGreaterThan(before);
   },
   pending: send,
   "rejected by a node": inOrder(

@@ -13,7 +13,6 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { FogLedgerWaitAPI, WaitForBlockResponseSchema } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from "vitest";
-import { eventually } from "../testing/eventually.ts";
 import { LedgerWallet } from "../testing/ledger-wallet.ts";
 import { TestLedger } from "../testing/test-ledger.ts";
 import { testSite } from "../testing/test-site.ts";
@@ -38,7 +37,7 @@ beforeAll(async () => {
   const site = parts.use(await testSite());
   server = parts.use(await startFogLedger({ ...site, provider, listen, findSigner: () => signer }));
   client = createClient(FogLedgerWaitAPI, parts.use(grpcTransport(server.uri)));
-  await eventually(() => expect(server.isReady()).toBe(true));
+  await vi.waitFor(() => expect(server.isReady()).toBe(true), { timeout: 60_000 });
 });
 afterAll(() => parts.disposeAsync());
 beforeEach(() => {

@@ -6,7 +6,6 @@ import { MetricsRegistry, OpMetrics, silentLogger } from "@mobilecoin-ts/service
 import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { expect, onTestFinished, test } from "vitest";
 import type { SpentBlocks } from "../calls/index.ts";
-import { eventually } from "../testing/eventually.ts";
 import { packSpends } from "../testing/pack-spends.ts";
 import { TestLedger } from "../testing/test-ledger.ts";
 import { KeyImageFeed } from "./key-image-feed.ts";
@@ -85,7 +84,7 @@ function feed(provider: BlockProvider, startBlock = 0n, endBlock = ALL, onAdd?: 
 test("feeds a store existing blocks in order, then new blocks as they arrive", async () => {
   await using ledger = new TestLedger(3);
   const { calls, added, running, registry } = feed(blocksOf(ledger));
-  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
+  await expect.poll(() => running.chainStatus.notReadyReason).toBeUndefined();
   const blocks = [1, 2].map((i) => ({
     index: BigInt(i),
     timestamp: BigInt(i),
@@ -95,7 +94,7 @@ test("feeds a store existing blocks in order, then new blocks as they arrive", a
     { startBlock: 0n, endBlock: 3n, ...packSpends(blocks), txOutCount: 9n, latestBlockVersion: 0 },
   ]);
   ledger.grow(1);
-  await eventually(() => expect(calls).toEqual(["0-3", "finish", "3-4"]));
+  await expect.poll(() => calls).toEqual(["0-3", "finish", "3-4"]);
   expect(added[1]).toMatchObject({ txOutCount: 12n });
   await running.close();
   expect(await registry.text()).toContain('fog_ledger{op="keyimages_fetched_count"} 3');
@@ -111,36 +110,34 @@ test.each([0, 1])("gives an unsigned block's key images the earlier time, after 
       : { code: TimestampResultCode.Unavailable, timestamp: ALL, earlierTime: 7n };
   const { added } = feed(ledgerBlocks({ ledger: ledger.store, timestamps }), 1n);
   const spends = packSpends([{ index: 1n, timestamp: 7n, keyImages: [ledger.spentIn(1)] }]);
-  await eventually(() => expect(added).toMatchObject([spends]));
+  await expect.poll(() => added).toMatchObject([spends]);
 });
 
 test("stops at the end of the store's block range", async () => {
   await using ledger = new TestLedger(4);
   const { calls, running } = feed(blocksOf(ledger), 1n, 3n);
-  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
+  await expect.poll(() => running.chainStatus.notReadyReason).toBeUndefined();
   expect(calls).toEqual(["1-3", "finish"]);
   ledger.grow(1);
-  await eventually(() =>
-    expect(running.chainStatus).toEqual({ servedBlocks: 3n, sourceBlocks: 5n, rangeEnd: 3n }),
-  );
+  await expect.poll(() => running.chainStatus).toEqual({ servedBlocks: 3n, sourceBlocks: 5n, rangeEnd: 3n });
 });
 
 test("uses large batches until it has caught up, and small ones afterwards", async () => {
   await using ledger = new TestLedger(1);
   const state = { blockCount: 2500n };
   const { calls } = feed(await syntheticBlocks(ledger, state));
-  await eventually(() => expect(calls).toEqual(["0-1000", "1000-2000", "2000-2500", "finish"]));
+  await expect.poll(() => calls).toEqual(["0-1000", "1000-2000", "2000-2500", "finish"]);
   state.blockCount += 12n;
-  await eventually(() => expect(calls.slice(4)).toEqual(["2500-2501", "2501-2509", "2509-2512"]));
+  await expect.poll(() => calls.slice(4)).toEqual(["2500-2501", "2501-2509", "2509-2512"]);
 });
 
 test("key images keep their blocks and times across reads, waits and batches", async () => {
   await using ledger = new TestLedger(1);
   const state = { blockCount: 1100n, timestampCount: 1050n };
   const { added, running } = feed(await syntheticBlocks(ledger, state), 3n);
-  await eventually(() => expect(running.chainStatus.waitingFor).toBe("watcher"));
+  await expect.poll(() => running.chainStatus.waitingFor).toBe("watcher");
   state.timestampCount = 1100n;
-  await eventually(() => expect(running.nextBlock).toBe(1100n));
+  await expect.poll(() => running.nextBlock).toBe(1100n);
 
   const keyImages = [new Uint8Array(32), new Uint8Array(32)];
   expect(added.map(({ startBlock }) => startBlock)).toEqual(
@@ -163,7 +160,7 @@ test("reads the next blocks before the enclave has added the previous ones", asy
     reads.push([indices[0]!, running.nextBlock]);
     return read(indices);
   };
-  await eventually(() => expect(calls).toContain("finish"));
+  await expect.poll(() => calls).toContain("finish");
   expect(reads.slice(0, 2)).toEqual([
     [1000n, 0n],
     [2000n, 1000n],
@@ -174,10 +171,10 @@ test("a store is not ready while it is more than 100 blocks behind", async () =>
   await using ledger = new TestLedger(1);
   const state = { blockCount: 200n, timestampCount: 99n };
   const { calls, running } = feed(await syntheticBlocks(ledger, state));
-  await eventually(() => expect(running.nextBlock).toBe(99n));
+  await expect.poll(() => running.nextBlock).toBe(99n);
   expect([running.chainStatus.notReadyReason, calls]).toEqual(["loading", ["0-99"]]);
   state.timestampCount = 100n;
-  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
+  await expect.poll(() => running.chainStatus.notReadyReason).toBeUndefined();
   expect(calls).toEqual(["0-99", "99-100", "finish"]);
 });
 
@@ -185,11 +182,11 @@ test("stays ready while the watcher is stopped, and reports the growing ledger",
   await using ledger = new TestLedger(1);
   const state = { blockCount: 6n, timestampCount: 5n };
   const { running } = feed(await syntheticBlocks(ledger, state));
-  await eventually(() => expect(running.chainStatus.waitingFor).toBe("watcher"));
+  await expect.poll(() => running.chainStatus.waitingFor).toBe("watcher");
   state.blockCount = 500n;
-  await eventually(() =>
-    expect(running.chainStatus).toEqual({ servedBlocks: 5n, sourceBlocks: 500n, waitingFor: "watcher" }),
-  );
+  await expect
+    .poll(() => running.chainStatus)
+    .toEqual({ servedBlocks: 5n, sourceBlocks: 500n, waitingFor: "watcher" });
 });
 
 test("deferred blocks delay the initial load and readiness, but only until the store has caught up", async () => {
@@ -199,24 +196,24 @@ test("deferred blocks delay the initial load and readiness, but only until the s
   const { calls, running } = feed(provider);
   const finished = feed(provider, 0n, 8n).running;
   const waiting = { servedBlocks: 8n, sourceBlocks: 300n, waitingFor: "ledger" };
-  await eventually(() => expect(running.chainStatus).toEqual({ ...waiting, notReadyReason: "firstSync" }));
-  await eventually(() => expect(finished.chainStatus.notReadyReason).toBeUndefined());
+  await expect.poll(() => running.chainStatus).toEqual({ ...waiting, notReadyReason: "firstSync" });
+  await expect.poll(() => finished.chainStatus.notReadyReason).toBeUndefined();
   Object.assign(state, { blockCount: 300n, deferredCount: 0n });
-  await eventually(() => expect(calls.at(-1)).toBe("finish"));
+  await expect.poll(() => calls.at(-1)).toBe("finish");
   expect(running.nextBlock).toBe(300n);
   state.deferredCount = 500n;
-  await eventually(() =>
-    expect(running.chainStatus).toEqual({ servedBlocks: 300n, sourceBlocks: 800n, waitingFor: "ledger" }),
-  );
+  await expect
+    .poll(() => running.chainStatus)
+    .toEqual({ servedBlocks: 300n, sourceBlocks: 800n, waitingFor: "ledger" });
 });
 
 test("a ledger with only its origin block does not count as having caught up", async () => {
   await using ledger = new TestLedger(1);
   const state = { blockCount: 1n, deferredCount: 0n };
   const { running } = feed(await syntheticBlocks(ledger, state));
-  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
+  await expect.poll(() => running.chainStatus.notReadyReason).toBeUndefined();
   state.deferredCount = 500n;
-  await eventually(() => expect(running.chainStatus.notReadyReason).toBe("firstSync"));
+  await expect.poll(() => running.chainStatus.notReadyReason).toBe("firstSync");
 });
 
 test("waits for a long sync that has not deferred a block yet, but not for a routine one", async () => {
@@ -224,10 +221,10 @@ test("waits for a long sync that has not deferred a block yet, but not for a rou
   ledger.store.syncTarget.update(103n);
   const { running, calls } = feed(blocksOf(ledger));
   const waiting = { servedBlocks: 2n, sourceBlocks: 103n, waitingFor: "ledger", notReadyReason: "firstSync" };
-  await eventually(() => expect(running.chainStatus).toEqual(waiting));
+  await expect.poll(() => running.chainStatus).toEqual(waiting);
   expect(calls).not.toContain("finish");
   ledger.store.syncTarget.update(102n);
-  await eventually(() => expect(running.chainStatus).toEqual({ servedBlocks: 2n, sourceBlocks: 2n }));
+  await expect.poll(() => running.chainStatus).toEqual({ servedBlocks: 2n, sourceBlocks: 2n });
 });
 
 test("retries a failed read with fewer blocks", async () => {
@@ -247,9 +244,9 @@ test("a full store is not ready, and its height stops advancing", async () => {
     if (isFull)
       throw new EnclaveError("CallFailed", "full", { remote: { code: "Full", message: "full", data: {} } });
   });
-  await eventually(() => expect(running.chainStatus.notReadyReason).toBeUndefined());
+  await expect.poll(() => running.chainStatus.notReadyReason).toBeUndefined();
   isFull = true;
   ledger.grow(1);
-  await eventually(() => expect(running.chainStatus.notReadyReason).toBe("loadingStopped"));
+  await expect.poll(() => running.chainStatus.notReadyReason).toBe("loadingStopped");
   expect(running.nextBlock).toBe(2n);
 });

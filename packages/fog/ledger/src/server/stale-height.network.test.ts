@@ -4,7 +4,6 @@ import { parseShardBlocks } from "@mobilecoin-ts/fog-shards";
 import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { expect, test, vi } from "vitest";
-import { eventually } from "../testing/eventually.ts";
 import { LedgerWallet } from "../testing/ledger-wallet.ts";
 import { TestLedger } from "../testing/test-ledger.ts";
 import { testSite } from "../testing/test-site.ts";
@@ -39,13 +38,13 @@ test("a router serves while the newest range is empty, and returns UNAVAILABLE o
   });
   using wallet = await LedgerWallet.connect(router);
   for (const blockCount of [3n, 4n]) {
-    await eventually(async () =>
-      expect(await wallet.checkKeyImages()).toMatchObject({ blockCount, txOutCount: blockCount * 3n }),
-    );
+    await expect
+      .poll(() => wallet.checkKeyImages())
+      .toMatchObject({ blockCount, txOutCount: blockCount * 3n });
     ledger.grow(1);
   }
   ledger.grow(20);
-  await eventually(() => expect(newer.isReady()).toBe(false));
+  await expect.poll(() => newer.isReady()).toBe(false);
   await expect(wallet.checkKeyImages()).rejects.toMatchObject({ code: Code.Unavailable });
 });
 
@@ -54,9 +53,9 @@ test("a combined server returns UNAVAILABLE once its store is full", async () =>
   using site = await testSite();
   await using fog = await startFogLedger({ ...site, provider: blocksOf(ledger), listen, mapCapacity: 1 });
   using wallet = await LedgerWallet.connect(fog);
-  await eventually(() => expect(fog.isReady()).toBe(true));
+  await expect.poll(() => fog.isReady()).toBe(true);
   ledger.grow(20);
-  await eventually(() => expect(fog.isReady()).toBe(false));
+  await expect.poll(() => fog.isReady()).toBe(false);
   await expect(wallet.checkKeyImages()).rejects.toMatchObject({ code: Code.Unavailable });
 });
 
@@ -68,10 +67,10 @@ test("a combined server and its metrics report that it is not ready while its le
   await using fog = await startFogLedger({ ...site, metrics, provider, listen, mapCapacity: 10 });
   const scrape = async () => (await metrics.text()).match(/^chain_.*/gm);
   const heights = ['chain_served_blocks{role="fog-ledger"} 3', 'chain_source_blocks{role="fog-ledger"} 3'];
-  await eventually(async () => expect(await scrape()).toEqual(heights));
+  await expect.poll(() => scrape()).toEqual(heights);
   const failure = vi.spyOn(provider, "blockCount").mockRejectedValue(new Error("unreachable"));
-  await eventually(() => expect(fog.isReady()).toBe(false));
+  await expect.poll(() => fog.isReady()).toBe(false);
   expect(await scrape()).toContain('chain_not_ready{role="fog-ledger",reason="ledgerUnavailable"} 1');
   failure.mockRestore();
-  await eventually(() => expect(fog.isReady()).toBe(true));
+  await expect.poll(() => fog.isReady()).toBe(true);
 });

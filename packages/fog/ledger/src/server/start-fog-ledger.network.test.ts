@@ -7,8 +7,7 @@ import { isMembershipProofValid } from "@mobilecoin-ts/transaction";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { FogKeyImageAPI, LedgerAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { eventually } from "../testing/eventually.ts";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { LedgerWallet } from "../testing/ledger-wallet.ts";
 import { TestLedger } from "../testing/test-ledger.ts";
 import { testSite } from "../testing/test-site.ts";
@@ -25,9 +24,13 @@ beforeAll(async () => {
   fog = parts.use(await startFogLedger({ ...parts.use(await testSite()), provider, listen, partitions: 2 }));
   wallet = parts.use(await LedgerWallet.connect(fog));
   const health = createClient(Health, wallet.transport);
-  await eventually(async () => expect((await health.check({})).status).toBe(Status.SERVING));
+  await vi.waitFor(async () => expect((await health.check({})).status).toBe(Status.SERVING), {
+    timeout: 60_000,
+  });
   // A store starts serving when it has nearly all blocks, but these tests query the last one.
-  await eventually(async () => expect((await wallet.checkKeyImages()).blockCount).toBe(4n));
+  await vi.waitFor(async () => expect((await wallet.checkKeyImages()).blockCount).toBe(4n), {
+    timeout: 60_000,
+  });
 });
 afterAll(() => parts.disposeAsync());
 
@@ -131,7 +134,7 @@ describe("outputs", () => {
 
 test("picks up new blocks, and checks the chain id on every service", async () => {
   ledger.grow(1);
-  await eventually(async () => expect((await wallet.checkKeyImages()).blockCount).toBe(5n));
+  await expect.poll(async () => (await wallet.checkKeyImages()).blockCount).toBe(5n);
   const other = grpcTransport(fog.uri, { chainId: "other" });
   const refused = { code: Code.FailedPrecondition };
   await expect(createClient(FogKeyImageAPI, other).checkKeyImages({})).rejects.toMatchObject(refused);

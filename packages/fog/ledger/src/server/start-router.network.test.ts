@@ -23,8 +23,7 @@ import {
   KeyImageStoreAPI,
   LedgerRouterAdminAPI,
 } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { eventually } from "../testing/eventually.ts";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { LedgerWallet } from "../testing/ledger-wallet.ts";
 import { TestLedger } from "../testing/test-ledger.ts";
 import { testSite } from "../testing/test-site.ts";
@@ -95,15 +94,17 @@ test("combines shard results, and returns UNAVAILABLE while there is a gap betwe
   const ask = () => wallet.checkKeyImages(ledger.spentIn(3), ledger.spentIn(1), UNSPENT);
   const { spent, notSpent } = KEY_IMAGE_CODES;
   // No store covers blocks 0 and 1.
-  await eventually(() =>
-    expect(ask()).rejects.toMatchObject({
-      code: Code.Unavailable,
-      rawMessage: expect.stringContaining("0 of 4"),
-    }),
+  await vi.waitFor(
+    () =>
+      expect(ask()).rejects.toMatchObject({
+        code: Code.Unavailable,
+        rawMessage: expect.stringContaining("0 of 4"),
+      }),
+    { timeout: 60_000 },
   );
 
   await admin.addShard({ shardUri: `${first.uri}` });
-  await eventually(async () => expect((await ask()).blockCount).toBe(4n));
+  await expect.poll(async () => (await ask()).blockCount).toBe(4n);
   const together = await ask();
   expect(together).toMatchObject({ blockCount: 4n, txOutCount: 12n });
   expect(together.results.map(({ code, spentAt }) => [code, spentAt])).toEqual([

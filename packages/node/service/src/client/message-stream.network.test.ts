@@ -15,8 +15,6 @@ const PATH = "/test.Stream/Send";
 const REFUSED = 66;
 const { serve, transportTo, cleanups } = testServers();
 
-const until = (check: () => void) => vi.waitFor(check, { interval: 2, timeout: 20_000 });
-
 /** Returns a stream on an open connection, and the first byte of each message that it reported as lost. */
 async function streamTo(uri: ServiceUri, options: MessageStreamOptions = {}) {
   const transport = transportTo(uri);
@@ -31,7 +29,7 @@ async function streamTo(uri: ServiceUri, options: MessageStreamOptions = {}) {
     transport,
     lost,
     send,
-    sendOnceOpen: (byte: number) => until(() => expect(send(byte)).toBe(true)),
+    sendOnceOpen: (byte: number) => expect.poll(() => send(byte)).toBe(true),
   };
 }
 
@@ -74,7 +72,7 @@ test("delivers messages in order with their stream's headers, and returns notice
   expect(send(100)).toBe(false);
   await sendOnceOpen(1);
   expect([send(2), send(3), send(4, 64 * 1024 + 1), send(5, 40_000)]).toEqual([true, true, false, true]);
-  await until(() => expect(notices).toEqual([1, 3, 5]));
+  await expect.poll(() => notices).toEqual([1, 3, 5]);
   expect([taken, senders]).toEqual([[1, 2, 3, 5], ["ann"]]);
 });
 
@@ -95,10 +93,10 @@ test("reports unacknowledged messages as lost after an error, and reopens after 
   const rejectedAt = performance.now();
   send(REFUSED);
   send(4);
-  await until(() => expect(lost).toEqual([2, REFUSED, 4]));
+  await expect.poll(() => lost).toEqual([2, REFUSED, 4]);
   await sendOnceOpen(6);
   expect(performance.now() - rejectedAt).toBeGreaterThanOrEqual(50);
-  await until(() => expect(taken).toEqual([2, 6]));
+  await expect.poll(() => taken).toEqual([2, 6]);
   expect(senders).toHaveLength(2);
 });
 
@@ -112,7 +110,7 @@ test("replaces expired streams without losing messages", async () => {
     await sendOnceOpen(2);
     await sleep(5);
   }
-  await until(() => expect(taken).toHaveLength(sent));
+  await expect.poll(() => taken).toHaveLength(sent);
   expect(lost).toEqual([]);
 });
 
@@ -125,8 +123,8 @@ test("a closing server does not wait for its streams", async () => {
   await sendOnceOpen(2);
   const closed = vi.fn();
   void server.close({ graceMs: 30_000 }).then(closed);
-  await until(() => expect(closed).toHaveBeenCalled());
-  await until(() => expect(lost).toEqual([2]));
+  await expect.poll(() => closed).toHaveBeenCalled();
+  await expect.poll(() => lost).toEqual([2]);
 });
 
 test("reports messages after the last receipt as lost if the server stops responding", async () => {
@@ -139,9 +137,9 @@ test("reports messages after the last receipt as lost if the server stops respon
   });
   const { send, sendOnceOpen, lost } = await streamTo(uri, { times: { receiptAfterMs: 1, answerMs: 500 } });
   await sendOnceOpen(1);
-  await until(() => expect(receipts).toBe(2));
+  await expect.poll(() => receipts).toBe(2);
   send(2);
-  await until(() => expect(lost).toEqual([2]));
+  await expect.poll(() => lost).toEqual([2]);
 });
 
 test.each<[string, (stream: ServerHttp2Stream) => void]>([
@@ -152,10 +150,13 @@ test.each<[string, (stream: ServerHttp2Stream) => void]>([
   const uri = await misbehaving((stream) => onStream(stream.once("close", () => closed++)));
   const { send } = await streamTo(uri, { times: { answerMs: 20, afterFailureMs: 0 } });
   let wasSent = false;
-  await until(() => {
-    wasSent ||= send(1);
-    expect(closed).toBeGreaterThan(1);
-  });
+  await vi.waitFor(
+    () => {
+      wasSent ||= send(1);
+      expect(closed).toBeGreaterThan(1);
+    },
+    { timeout: 60_000, interval: 2 },
+  );
   expect(wasSent).toBe(false);
 });
 
@@ -170,7 +171,7 @@ test("backs off for a long time if the server does not implement the method", as
   });
   const { send } = await streamTo(uri, { times: { afterFailureMs: 0 } });
   send(1);
-  await until(() => expect(requestCount).toBe(1));
+  await expect.poll(() => requestCount).toBe(1);
   for (let i = 0; i < 20; i++) {
     expect(send(1)).toBe(false);
     await sleep(2);

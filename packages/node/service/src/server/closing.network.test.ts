@@ -1,7 +1,7 @@
 import { Code, type ConnectRouter } from "@connectrpc/connect";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import { describe, expect, test } from "vitest";
-import { DATA, failureOf, testServers, until } from "../testing/test-servers.ts";
+import { DATA, failureOf, testServers } from "../testing/test-servers.ts";
 
 const { clientOf, dial, serve } = testServers();
 
@@ -35,7 +35,7 @@ describe("closing", () => {
     const gate = held();
     const server = await serve({ routes: gate.routes });
     const call = clientOf(server.uri).ping({ data: DATA });
-    await until(() => gate.started);
+    await expect.poll(() => gate.started).toBe(true);
     const closing = server.close({ graceMs: 3_600_000 });
     await expect(closeEnough(closing)).resolves.toBe("still closing");
     const late = await failureOf(clientOf(server.uri).ping({ data: DATA }));
@@ -49,7 +49,7 @@ describe("closing", () => {
     const gate = held();
     const server = await serve({ routes: gate.routes });
     const call = failureOf(clientOf(server.uri).ping({ data: DATA }));
-    await until(() => gate.started);
+    await expect.poll(() => gate.started).toBe(true);
     await server.close({ graceMs: 20 });
     expect([Code.Unavailable, Code.Canceled, Code.Aborted, Code.Internal]).toContain((await call).code);
     expect(server.connectionCount).toBe(0);
@@ -60,7 +60,7 @@ describe("closing", () => {
     await clientOf(server.uri).ping({ data: DATA });
     await fetch(`http://127.0.0.1:${server.port}/`).then((response) => response.arrayBuffer());
     dial(server);
-    await until(() => server.connectionCount === 3);
+    await expect.poll(() => server.connectionCount).toBe(3);
     // The test timeout is shorter than this.
     await server.close({ graceMs: 3_600_000 });
   });

@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import { Code } from "@connectrpc/connect";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import { describe, expect, test } from "vitest";
-import { DATA, failureOf, testServers, until } from "../testing/test-servers.ts";
+import { DATA, failureOf, testServers } from "../testing/test-servers.ts";
 
 const { cleanups, clientOf, dial, serve } = testServers();
 
@@ -23,7 +23,7 @@ describe("hostile peers", () => {
     }
     expect((await client.ping({ data: DATA })).data).toEqual(DATA);
     for (const socket of sockets) socket.destroy();
-    await until(() => server.connectionCount === 1);
+    await expect.poll(() => server.connectionCount).toBe(1);
   });
 
   test("an authority that is not a valid host is rejected", async () => {

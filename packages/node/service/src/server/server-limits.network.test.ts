@@ -4,7 +4,7 @@ import { Code } from "@connectrpc/connect";
 import { sleep } from "@mobilecoin-ts/runtime";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import { describe, expect, test, vi } from "vitest";
-import { beginPing, closed, DATA, failureOf, testServers, until } from "../testing/test-servers.ts";
+import { beginPing, closed, DATA, failureOf, testServers } from "../testing/test-servers.ts";
 
 const { cleanups, clientOf, dial, serve } = testServers();
 
@@ -40,20 +40,20 @@ describe("limits", () => {
         const head = `POST /grpc.health.v1.Health/Ping HTTP/1.1\r\nhost: a\r\ncontent-type: ${type}\r\n`;
         const chunk = `10000\r\n\0${"x".repeat(0xffff)}\r\n`;
         socket.write(`${head}transfer-encoding: chunked\r\n\r\n${chunk.repeat(chunkCount)}0\r\n\r\n`);
-        await until(() => /resource_exhausted|grpc-status: 8/.test(responses));
+        await expect.poll(() => /resource_exhausted|grpc-status: 8/.test(responses)).toBe(true);
         return { socket, readResponses: () => responses };
       }
 
       test("is rejected, and the connection stays usable", async () => {
         const { socket, readResponses } = await send(3);
         socket.write("GET /next HTTP/1.1\r\nhost: a\r\n\r\n");
-        await until(() => readResponses().includes("HTTP/1.1 404"));
+        await expect.poll(() => readResponses().includes("HTTP/1.1 404")).toBe(true);
       });
 
       test("is rejected, and the connection closes if the rest is too large to discard", async () => {
         const { socket, readResponses } = await send(16);
         expect(readResponses()).toMatch(/^connection: close\r$/im);
-        await until(() => socket.destroyed);
+        await expect.poll(() => socket.destroyed).toBe(true);
       });
     },
   );
@@ -61,7 +61,7 @@ describe("limits", () => {
   test("connections beyond the limit are dropped", async () => {
     const server = await serve({ maxConnections: 2 });
     const openConnections = [dial(server), dial(server)];
-    await until(() => server.connectionCount === 2);
+    await expect.poll(() => server.connectionCount).toBe(2);
     await closed(dial(server));
     expect(openConnections.map((socket) => socket.destroyed)).toEqual([false, false]);
   });
@@ -106,7 +106,7 @@ describe("limits", () => {
     const abandon = async (session: ClientHttp2Session) => {
       const before = started;
       const stream = call(session);
-      await until(() => started > before);
+      await expect.poll(() => started > before).toBe(true);
       stream.close(constants.NGHTTP2_CANCEL);
     };
     const [first, second] = [connection(), connection()];
@@ -146,7 +146,7 @@ describe("limits", () => {
         return closed(socket);
       }),
     );
-    await until(() => server.connectionCount === 0);
+    await expect.poll(() => server.connectionCount).toBe(0);
   });
 
   test("applies no header timeout to a request that arrives before the previous response has closed", async () => {
@@ -160,7 +160,7 @@ describe("limits", () => {
       "POST /grpc.health.v1.Health/Ping HTTP/1.1\r\nhost: a\r\ncontent-type: application/grpc-web\r\ncontent-length: 5\r\n\r\n";
     const body = "\0".repeat(5);
     socket.write(head + body + head);
-    await until(() => received !== "");
+    await expect.poll(() => received).not.toBe("");
     await sleep(700);
     socket.write(body);
     await expect.poll(() => received.match(/200 OK/g)).toHaveLength(2);
@@ -251,7 +251,7 @@ test("accepts messages larger than the initial connection window without stallin
   const server = await serve();
   const session = http2Connect(`http://127.0.0.1:${server.port}`);
   cleanups.push(() => session.destroy());
-  await until(() => (session.state.remoteWindowSize ?? 0) >= 4 * 1024 * 1024);
+  await expect.poll(() => (session.state.remoteWindowSize ?? 0) >= 4 * 1024 * 1024).toBe(true);
 });
 
 test("a message rejected for its size does not block its stream or the connection", async () => {
@@ -298,7 +298,7 @@ test("an early response keeps its status if the client's flow control window is 
   await new Promise((resolve) => setTimeout(resolve, 1200));
   session.settings({ initialWindowSize: 65_535 });
   expect(await status).toBe("8");
-  await until(() => stream.closed);
+  await expect.poll(() => stream.closed).toBe(true);
 });
 
 test("extends the request timeout for large requests", async () => {

@@ -5,7 +5,7 @@ import { createGrpcWebTransport } from "@connectrpc/connect-node";
 import { Health } from "@mobilecoin-ts/wire/gen/health_pb";
 import { describe, expect, test } from "vitest";
 import { MetricsRegistry } from "../metrics.ts";
-import { DATA, echo, failureOf, testServers, until } from "../testing/test-servers.ts";
+import { DATA, echo, failureOf, testServers } from "../testing/test-servers.ts";
 import { type RunningServer, startServer } from "./start-server.ts";
 
 const { clientOf, dial, serve } = testServers();
@@ -72,7 +72,7 @@ describe("a single plaintext port", () => {
       socket.write(character);
       await new Promise((resolve) => setImmediate(resolve));
     }
-    await until(() => response.includes("HTTP/1.1 4"));
+    await expect.poll(() => response.includes("HTTP/1.1 4")).toBe(true);
   });
 
   test.each([

@@ -63,11 +63,6 @@ export const closed = (socket: Socket): Promise<void> =>
     socket.once("close", () => resolve());
   });
 
-/** Waits until a condition is true. If it never becomes true, the test times out. */
-export async function until(holds: () => boolean): Promise<void> {
-  while (!holds()) await new Promise((resolve) => setTimeout(resolve, 5));
-}
-
 /** Starts a gRPC call and lets the test write its body. */
 export function beginPing(session: ClientHttp2Session) {
   const stream = session.request({

@@ -8,7 +8,6 @@ import { type NetworkState, type ProposeOutcome, WalletState } from "@mobilecoin
 import { StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { blockVersion, createTxOut, fakeFogHint, txOutMerkleLeaf } from "@mobilecoin-ts/transaction";
 import { expect, test, vi } from "vitest";
-import { eventually } from "../testing/eventually.ts";
 import { memoryDatabase } from "../testing/test-database.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../testing/test-engine.ts";
 import { openEngineOn } from "./open-engine.ts";
@@ -71,7 +70,7 @@ test.each([
     pollInterval: 5,
   });
   const account = await engine.importAccount(keys);
-  await eventually(() => expect(account.nextBlockIndex).toBe(2n));
+  await expect.poll(() => account.nextBlockIndex).toBe(2n);
   const lookups = vi.spyOn(network.localLedger, "findSpend");
   await account.assignAddress("", UNTRACKED);
   if ("viewAccountKey" in keys) await account.acceptKeyImages(txos);
@@ -94,5 +93,5 @@ test("over a custom ledger, earlier outputs are not spendable until a sync has c
   await account.assignAddress("", UNTRACKED);
   expect(account.balances().get(0n)).toMatchObject({ unverified: 3n * MOB, unspent: 0n, maxSpendable: 0n });
   outage.mockRestore();
-  await eventually(() => expect(account.balances().get(0n)).toMatchObject(SETTLED));
+  await expect.poll(() => account.balances().get(0n)).toMatchObject(SETTLED);
 });

@@ -12,7 +12,6 @@ import type { ServiceOrder } from "../model/engine.ts";
 import { printableAddress } from "../model/shapes.ts";
 import { openGuarded } from "../operations/startup/open-guarded.ts";
 import type { Connection } from "../storage/database/program.ts";
-import { eventually } from "../testing/eventually.ts";
 import { copyDatabase, memoryDatabase } from "../testing/test-database.ts";
 import {
   createLocalBareSigner,
@@ -76,7 +75,7 @@ async function openService(database: Connection = memoryDatabase(), syncStall?: 
     approveLast: () => guard.decide(operator, guard.log.approvals.at(-1)!.id, true),
     refuseLast: () => guard.decide(operator, guard.log.approvals.at(-1)!.id, false),
     paid: (logId: string) =>
-      eventually(async () => expect((await engine.reads.transactionLog(logId)).status).toBe("succeeded")),
+      expect.poll(async () => (await engine.reads.transactionLog(logId)).status).toBe("succeeded"),
   };
 }
 
@@ -100,9 +99,7 @@ describe("daily limits", () => {
     const again = await second.accountOf(secret);
     await expect(again.pay(order(1n))).rejects.toMatchObject(exceeded);
     for (let block = 0; block < 5; block++) network.fund(customer, [1n]);
-    await eventually(async () =>
-      expect((await second.engine.reads.transactionLog(log.id)).status).toBe("failed"),
-    );
+    await expect.poll(async () => (await second.engine.reads.transactionLog(log.id)).status).toBe("failed");
     await expect(again.pay(order(MOB))).resolves.toBeDefined();
   });
 
@@ -626,9 +623,7 @@ test("a log that is failed in a backup succeeds if a later retry paid it", async
   const withdrawal = order(MOB, { idempotencyKey: "1" });
   const { log } = await original.account.build({ ...withdrawal, tombstoneBlock: 3n });
   network.append([]);
-  await eventually(async () =>
-    expect((await original.engine.reads.transactionLog(log.id)).status).toBe("failed"),
-  );
+  await expect.poll(async () => (await original.engine.reads.transactionLog(log.id)).status).toBe("failed");
   const backup = await copyDatabase(database);
   await original.paid((await original.account.pay(withdrawal)).id);
   await original.close();
@@ -659,7 +654,9 @@ test.each<[string, Partial<ApiKeySettings> | undefined, string]>([
   await service.account.pay(order(25n * MOB));
   const next = order(2n * MOB, { idempotencyKey: "2" });
   const waiting = Promise.allSettled([account.pay(next)]);
-  await eventually(() => expect(service.account.build(next)).rejects.toThrow("is waiting for change"));
+  await vi.waitFor(() => expect(service.account.build(next)).rejects.toThrow("is waiting for change"), {
+    timeout: 60_000,
+  });
   const key = service.guard.keys[0]!;
   if (change === undefined) await service.guard.revokeKey(key, key.id);
   else await service.guard.changeKey(key, key.id, { ...key, ...change });
@@ -681,9 +678,9 @@ test.each(["here", "elsewhere"])(
     });
     await (where === "here" ? restored : before).account.pay({ ...withdrawal, fee: mob(2n * FEE) });
     const isOpen = ({ status }: { status: string }) => status === "signed" || status === "pending";
-    await eventually(async () =>
-      expect((await Array.fromAsync(restored.engine.reads.transactionLogs())).filter(isOpen)).toEqual([]),
-    );
+    await expect
+      .poll(async () => (await Array.fromAsync(restored.engine.reads.transactionLogs())).filter(isOpen))
+      .toEqual([]);
     expect((await restored.engine.reads.transactionLog(log.id)).status).toBe("succeeded");
     expect(await Array.fromAsync(restored.engine.reads.transactionLogs())).toMatchObject([
       { status: "succeeded" },
@@ -753,9 +750,7 @@ test("a cancellation needs approval for its fee, is audited, and returns the pay
   expect(guard.log.approvals).toMatchObject([{ payout: { cancels: "a", payees: [], fee: mob(FEE) } }]);
 
   await account.cancel("a");
-  await eventually(async () =>
-    expect((await engine.reads.findPaymentLog(account.id, "a"))?.status).toBe("failed"),
-  );
+  await expect.poll(async () => (await engine.reads.findPaymentLog(account.id, "a"))?.status).toBe("failed");
   await expect(account.pay(order(MOB + 1n))).rejects.toMatchObject({
     code: "LimitExceeded",
     data: { spent: FEE },
@@ -780,7 +775,7 @@ describe("rejecting the approval of a rebuild", () => {
     network.fate = "forgotten";
     const { id, idempotencyKey } = await account.pay(order(2n * MOB, more));
     network.minimumFees = limit(2n * FEE);
-    await eventually(() => expect(service.guard.log.approvals).toHaveLength(2));
+    await expect.poll(() => service.guard.log.approvals).toHaveLength(2);
     if (restarts) {
       await service.close();
       service = await openService(database);
@@ -793,11 +788,11 @@ describe("rejecting the approval of a rebuild", () => {
     network.minimumFees = limit(FEE);
     network.fate = "appended";
     const reopened = await openService(database);
-    await eventually(async () =>
-      expect(await reopened.account.cancel(idempotencyKey, { isFinal: true })).toMatchObject({
+    await expect
+      .poll(() => reopened.account.cancel(idempotencyKey, { isFinal: true }))
+      .toMatchObject({
         isCancelled: true,
-      }),
-    );
+      });
   });
 
   test("prevents a failed payment from using its earlier approval", async () => {
@@ -808,7 +803,7 @@ describe("rejecting the approval of a rebuild", () => {
     await approveLast();
     const { log } = await account.build({ ...request, tombstoneBlock: 5n });
     for (let block = 0; block < 5; block++) network.fund(customer, [1n]);
-    await eventually(async () => expect((await engine.reads.transactionLog(log.id)).status).toBe("failed"));
+    await expect.poll(async () => (await engine.reads.transactionLog(log.id)).status).toBe("failed");
     await expect(account.pay({ ...request, fee: mob(2n * FEE) })).rejects.toMatchObject(needed);
     await refuseLast();
     await expect(account.pay(request)).rejects.toMatchObject({ code: "ApprovalRefused" });

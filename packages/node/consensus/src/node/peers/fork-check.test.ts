@@ -4,7 +4,6 @@ import { mintConfigTx } from "../testing/test-mints.ts";
 import { nomination, reliesOn, type TestNode, testNode } from "../testing/test-nodes.ts";
 import { sampleChain } from "../testing/test-store.ts";
 import { TestWorker } from "../testing/test-worker.ts";
-import { until } from "../testing/until.ts";
 import { ForkCheck } from "./fork-check.ts";
 
 const [b, c, d] = [testNode("b"), testNode("c"), testNode("d")];
@@ -39,7 +38,7 @@ test("a node stops voting and serving while a blocking set has other blocks, at 
 
   node.receive(naming(c, 3));
   node.receive(vote);
-  await until(() => expect(node.hasTaken(vote)).toBe(true));
+  await expect.poll(() => node.hasTaken(vote)).toBe(true);
   expect(node.worker.isServing).toBe(true);
 });
 

@@ -8,7 +8,6 @@ import { endOfTurn } from "../end-of-turn.ts";
 import { nomination, testNode } from "../testing/test-nodes.ts";
 import { TestPeer } from "../testing/test-peer.ts";
 import { txContext } from "../testing/tx-context.ts";
-import { until } from "../testing/until.ts";
 import { countLanes } from "./peer-session.ts";
 
 const [one, two, three, four] = [1, 2, 3, 4].map((byte) => Uint8Array.of(byte)) as [
@@ -37,8 +36,7 @@ beforeEach(() => {
 });
 afterEach(() => remote.peer.close());
 
-const arrived = (...messages: readonly Uint8Array[]) =>
-  until(() => expect(remote.messages).toEqual(messages));
+const arrived = (...messages: readonly Uint8Array[]) => expect.poll(() => remote.messages).toEqual(messages);
 
 /** Makes the next `SendConsensusMsg` call block. */
 function holdNextMessage(): { readonly reached: Promise<void>; readonly release: () => void } {
@@ -100,11 +98,11 @@ describe("consensus messages", () => {
     const held = Promise.withResolvers<void>();
     remote.api.sendConsensusMsg.mockImplementation(() => held.promise.then(() => ({})));
     for (let slot = 0; slot < 6; slot++) remote.peer.send(`a ${slot}`, new Uint8Array(300_000));
-    await until(() => expect(remote.api.sendConsensusMsg).toHaveBeenCalledTimes(4));
+    await expect.poll(() => remote.api.sendConsensusMsg).toHaveBeenCalledTimes(4);
     await endOfTurn();
     expect(remote.api.sendConsensusMsg).toHaveBeenCalledTimes(4);
     held.resolve();
-    await until(() => expect(remote.api.sendConsensusMsg).toHaveBeenCalledTimes(6));
+    await expect.poll(() => remote.api.sendConsensusMsg).toHaveBeenCalledTimes(6);
   });
 
   test("are dropped after waiting 30 seconds", async () => {
@@ -124,7 +122,7 @@ describe("messages on a stream", () => {
   let streamed: { readonly payload: Uint8Array; readonly onLost: () => void }[];
   let tellUnheard: (issuer: string) => void;
   const wereStreamed = (...payloads: readonly Uint8Array[]) =>
-    until(() => expect(streamed.map(({ payload }) => payload)).toEqual(payloads));
+    expect.poll(() => streamed.map(({ payload }) => payload)).toEqual(payloads);
 
   beforeEach(async () => {
     await remote.peer.close();
@@ -157,7 +155,7 @@ describe("messages on a stream", () => {
       ["a 2", three],
     ] as const) {
       remote.peer.send(about, payload);
-      await until(() => expect(streamed.at(-1)?.payload).toBe(payload));
+      await expect.poll(() => streamed.at(-1)?.payload).toBe(payload);
     }
     expect(remote.messages).toEqual([four]);
     for (const { onLost } of streamed.toReversed()) onLost();
@@ -259,11 +257,11 @@ describe("transactions", () => {
     const first = Promise.withResolvers<void>();
     remote.api.peerTxPropose.mockImplementationOnce(() => first.promise.then(() => ({})));
     remote.peer.sendTx(hashOf(1), origin);
-    await until(() => expect(remote.api.peerTxPropose).toHaveBeenCalled());
+    await expect.poll(() => remote.api.peerTxPropose).toHaveBeenCalled();
     for (const number of [1, 2, 3]) remote.peer.sendTx(hashOf(number), origin);
     remote.peer.sendTx(hashOf(4), other);
     first.resolve();
-    await until(() => expect(remote.api.peerTxPropose).toHaveBeenCalledTimes(3));
+    await expect.poll(() => remote.api.peerTxPropose).toHaveBeenCalledTimes(3);
     const sent = remote.api.peerTxPropose.mock.calls.map(([{ aad, data }]) => [
       decodeTxProposeAad(aad).originNode.responderId,
       data[0],
@@ -294,7 +292,7 @@ describe("transactions", () => {
 
   test("are sent in messages well below the gRPC size limit", async () => {
     sendLongOnes(7);
-    await until(() => expect(sentTogether()).toEqual([[1, 2, 3], [4, 5, 6], [7]]));
+    await expect.poll(() => sentTogether()).toEqual([[1, 2, 3], [4, 5, 6], [7]]);
   });
 
   test("are sent concurrently under load, with one batch per session", async () => {
@@ -302,12 +300,12 @@ describe("transactions", () => {
     const held = Promise.withResolvers<void>();
     remote.api.peerTxPropose.mockImplementationOnce(() => ({}));
     remote.api.peerTxPropose.mockImplementation(() => held.promise.then(() => ({})));
-    await until(() => expect(sentTogether()).toHaveLength(5));
+    await expect.poll(() => sentTogether()).toHaveLength(5);
     await endOfTurn();
     const sessions = remote.api.peerTxPropose.mock.calls.map(([{ channelId }]) => channelId[0]);
     expect(sessions).toEqual([1, 1, 2, 3, 4]);
     held.resolve();
-    await until(() => expect(sentTogether().flat()).toHaveLength(30));
+    await expect.poll(() => sentTogether().flat()).toHaveLength(30);
     expect(new Set(sentTogether().flat()).size).toBe(30);
   });
 
@@ -317,12 +315,12 @@ describe("transactions", () => {
     remote.api.peerTxPropose.mockImplementation(() => held.promise.then(() => ({})));
     for (const number of [1, 2]) {
       remote.peer.sendTx(hashOf(number), testNode("a"));
-      await until(() => expect(sentTogether()).toHaveLength(number));
+      await expect.poll(() => sentTogether()).toHaveLength(number);
     }
     remote.peer.sendTx(hashOf(3), testNode("a"));
     clock.advance(40);
     remote.peer.sendTx(hashOf(4), testNode("a"));
-    await until(() => expect(sentTogether()).toHaveLength(3));
+    await expect.poll(() => sentTogether()).toHaveLength(3);
     held.resolve();
   });
 
@@ -333,7 +331,7 @@ describe("transactions", () => {
       clock.advance(1001);
       return {};
     });
-    await until(() => expect(sentTogether().flat()).toHaveLength(30));
+    await expect.poll(() => sentTogether().flat()).toHaveLength(30);
     expect(remote.sessions).toBe(1);
   });
 
@@ -348,7 +346,7 @@ describe("transactions", () => {
       return {};
     });
     remote.peer.send("b 1", one);
-    await until(() => expect(timeouts).toHaveLength(1));
+    await expect.poll(() => timeouts).toHaveLength(1);
     sendLongOnes(3);
     const held = Promise.withResolvers<void>();
     remote.api.peerTxPropose.mockImplementation(async (_, context) => {
@@ -360,9 +358,9 @@ describe("transactions", () => {
       timeouts.push(context.timeoutMs());
       return {};
     });
-    await until(() => expect(timeouts).toHaveLength(2));
+    await expect.poll(() => timeouts).toHaveLength(2);
     remote.peer.send("b 1", one);
-    await until(() => expect(timeouts).toHaveLength(3));
+    await expect.poll(() => timeouts).toHaveLength(3);
     held.resolve();
     // 900,000 bytes over a link of 20 KB per second.
     const isLong = timeouts.map((ms) => (ms ?? 0) > 30_000);
@@ -375,7 +373,7 @@ describe("transactions", () => {
     remote.api.peerTxPropose.mockImplementation(({ data }) =>
       data.includes(2) ? Promise.reject(tooLong) : {},
     );
-    await clock.skipPauses(until(() => expect(sentTogether().at(-1)).toEqual([4])));
+    await clock.skipPauses(expect.poll(() => sentTogether().at(-1)).toEqual([4]));
     expect(sentTogether()).toEqual([[1, 2, 3], [1], [2, 3], [2], [2], [2], [3], [4]]);
   });
 
@@ -449,7 +447,7 @@ test("does not request queued transactions that are no longer needed", async () 
   remote.api.getTxs.mockImplementationOnce(() => response.promise.then(() => ({})));
   const controller = new AbortController();
   const fetched = [1, 2].map((number) => fetchTxs([hashOf(number)], controller.signal));
-  await until(() => expect(remote.api.getTxs).toHaveBeenCalled());
+  await expect.poll(() => remote.api.getTxs).toHaveBeenCalled();
   controller.abort();
   response.resolve();
   for (const never of fetched) await expect(never).rejects.toMatchObject({ code: "Peer" });

@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { silentLogger } from "@mobilecoin-ts/service";
 import { VirtualClock } from "@mobilecoin-ts/service/internal/virtual-clock";
 import { ConsensusMsgResult } from "@mobilecoin-ts/wire/gen/consensus_peer_pb";
@@ -6,7 +7,6 @@ import { type ConsensusValue, encodeConsensusMessage } from "../../messages/inde
 import { nomination, testNode } from "../testing/test-nodes.ts";
 import { TestPeer } from "../testing/test-peer.ts";
 import { txContext } from "../testing/tx-context.ts";
-import { until } from "../testing/until.ts";
 import { Peers, type PeersOptions } from "./peers.ts";
 
 const [b, c, d] = ["b", "c", "d"].map(testNode) as [TestNode, TestNode, TestNode];
@@ -59,9 +59,9 @@ test("reports a peer that rejects its messages, until the peer accepts one", asy
   connect({ b: "", c: "" });
   remotes[0]!.api.sendConsensusMsg.mockReturnValueOnce({ result: ConsensusMsgResult.UnknownPeer });
   peers.broadcast(nomination(testNode("a"), 1n), "a.test:8443");
-  await until(() => expect(peers.rejectingPeers).toEqual([b.responderId]));
+  await expect.poll(() => peers.rejectingPeers).toEqual([b.responderId]);
   peers.broadcast(nomination(testNode("a"), 2n), "a.test:8443");
-  await until(() => expect(peers.rejectingPeers).toEqual([]));
+  await expect.poll(() => peers.rejectingPeers).toEqual([]);
 });
 
 describe("broadcasting", () => {
@@ -143,8 +143,12 @@ describe("a silent peer", () => {
       [messages[0], b.responderId],
       [messages[1], c.responderId],
     ];
-    const received = (...calls: readonly unknown[]) =>
-      until(() => expect(onMessage.mock.calls).toEqual(calls));
+    const received = async (...calls: readonly unknown[]) => {
+      await expect.poll(() => onMessage.mock.calls).toEqual(calls);
+      // The next interval starts when the poll ends, so the clock must not advance before the height has arrived.
+      await expect.poll(() => observeHeight).toHaveBeenCalledTimes(calls.length);
+      await setImmediate();
+    };
     peers.start();
     await received(ofB, ofC);
     await pass(4_000);
@@ -160,7 +164,7 @@ describe("a silent peer", () => {
     remotes[0]!.lastBlockIndex = 9n;
     peers.start();
     const sender = { responderId: b.responderId, publicKey: new Uint8Array(0) };
-    await until(() => expect(observeHeight.mock.calls).toEqual([[sender, 9n]]));
+    await expect.poll(() => observeHeight.mock.calls).toEqual([[sender, 9n]]);
   });
 
   test("receives the latest messages for the slots that it lacks again after each poll", async () => {
@@ -173,7 +177,7 @@ describe("a silent peer", () => {
     remotes[0]!.lastBlockIndex = 3n;
     peers.start();
     const resent = [own, relayed].map((message) => [expect.any(String), encodeConsensusMessage(message)]);
-    await until(() => expect(send.mock.calls).toEqual(resent));
+    await expect.poll(() => send.mock.calls).toEqual(resent);
   });
 
   test("is retried with a growing delay if it does not respond, even if its own messages arrive", async () => {
@@ -186,7 +190,7 @@ describe("a silent peer", () => {
     });
     peers.start();
     for (let second = 0; second < 20; second++) {
-      await until(() => expect(record).toHaveBeenCalledTimes(seconds.length));
+      await expect.poll(() => record).toHaveBeenCalledTimes(seconds.length);
       peers.heardFrom(b.responderId);
       await pass(1_000);
     }
@@ -202,7 +206,7 @@ describe("a silent peer", () => {
     const polls = respond(0, () => Promise.reject(new Error("down")));
     peers.start();
     for (const count of [1, 2]) {
-      await until(() => expect(record).toHaveBeenCalledTimes(count));
+      await expect.poll(() => record).toHaveBeenCalledTimes(count);
       peers.retryUnreachable();
     }
     expect(polls).toHaveBeenCalledTimes(2);

@@ -18,7 +18,6 @@ import { TEST_RULES } from "./test-mints.ts";
 import { reliesOn, testNode } from "./test-nodes.ts";
 import { TestStore } from "./test-store.ts";
 import { findAllWellFormed } from "./tx-context.ts";
-import { until } from "./until.ts";
 
 /** The size reported for every test message, in bytes. */
 const LENGTH = 300;
@@ -133,14 +132,17 @@ export class TestWorker implements AsyncDisposable {
 
   /** Advances the clock until the expectations pass. It skips one pause per check, so it misses no state between them. */
   advanceUntil(expectations: () => void): Promise<void> {
-    return until(() => {
-      try {
-        expectations();
-      } catch (error) {
-        this.clock.skipPause();
-        throw error;
-      }
-    });
+    return vi.waitFor(
+      () => {
+        try {
+          expectations();
+        } catch (error) {
+          this.clock.skipPause();
+          throw error;
+        }
+      },
+      { timeout: 60_000, interval: 1 },
+    );
   }
 
   /** Returns whether a message was relayed, which the worker does for every message that it processes. */

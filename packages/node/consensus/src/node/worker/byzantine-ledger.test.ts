@@ -6,7 +6,6 @@ import { mintConfigTx } from "../testing/test-mints.ts";
 import { nomination, reliesOn, statement, type TestNode, testNode } from "../testing/test-nodes.ts";
 import { sampleChain } from "../testing/test-store.ts";
 import { TestWorker } from "../testing/test-worker.ts";
-import { until } from "../testing/until.ts";
 
 const MIB = 2 ** 20;
 const b = testNode("b");
@@ -25,7 +24,7 @@ function begin(blockCount: number): void {
 }
 afterEach(() => node[Symbol.asyncDispose]());
 
-const taken = (message: ConsensusMessage) => until(() => expect(node.hasTaken(message)).toBe(true));
+const taken = (message: ConsensusMessage) => expect.poll(() => node.hasTaken(message)).toBe(true);
 
 describe("messages", () => {
   beforeEach(() => begin(4));
@@ -59,7 +58,7 @@ describe("messages", () => {
     expect(Array.from({ length: 9 }, takeFrom(testNode("x")))).toEqual(eight);
     expect(takeFrom(testNode("y"))()).toBe(false);
     expect(Array.from({ length: 9 }, takeFrom(b))).toEqual(eight);
-    await until(() => expect(takeFrom(b)()).toBe(true));
+    await expect.poll(() => takeFrom(b)()).toBe(true);
   });
 });
 
@@ -75,15 +74,15 @@ describe("an externalized value", () => {
 
   test("is in the next block, which is timestamped, and is no longer pending", async () => {
     node.worker.submit([value]);
-    await until(() => expect(node.worker.pendingValues).toBe(1));
+    await expect.poll(() => node.worker.pendingValues).toBe(1);
     node.receive(decided);
-    await until(() => expect(node.onBlock).toHaveBeenCalled());
+    await expect.poll(() => node.onBlock).toHaveBeenCalled();
     const { store } = node.ledger;
     expect(store.blockContents(1n).validatedMintConfigTxs.map(({ mintConfigTx: tx }) => tx)).toEqual([
       value.tx,
     ]);
     expect(store.blockSignature(1n)?.signedAt).toBe(BigInt(Math.floor(node.clock.now() / 1000)));
-    await until(() => expect(node.worker.pendingValues).toBe(0));
+    await expect.poll(() => node.worker.pendingValues).toBe(0);
     expect(node.worker.highestIssuedMessage?.message.topic.kind).toBe("externalize");
   });
 
@@ -93,10 +92,10 @@ describe("an externalized value", () => {
     node.receive(
       statement(b, 1n, { kind: "prepare", b: ballot, p: ballot, pp: undefined, cn: 0, hn: 0 }, idOf(0)),
     );
-    await until(() => expect(node.formBlock).toHaveResolved());
+    await expect.poll(() => node.formBlock).toHaveResolved();
     expect(node.ledger.store.blockCount()).toBe(1n);
     node.receive(decided);
-    await until(() => expect(node.onBlock).toHaveBeenCalled());
+    await expect.poll(() => node.onBlock).toHaveBeenCalled();
     expect(node.formBlock).toHaveBeenCalledTimes(1);
   });
 
@@ -104,7 +103,7 @@ describe("an externalized value", () => {
     const failure = new Error("the enclave fails");
     node.formBlock.mockRejectedValue(failure);
     node.receive(decided);
-    await until(() => expect(node.onFatal.mock.calls).toEqual([[failure]]));
+    await expect.poll(() => node.onFatal.mock.calls).toEqual([[failure]]);
     expect(node.ledger.store.blockCount()).toBe(1n);
   });
 
@@ -136,13 +135,13 @@ describe("a node with an empty quorum set", () => {
 
   test("forms a block immediately if no other transactions are being validated", async () => {
     node.worker.submit([value]);
-    await until(() => expect(node.onBlock).toHaveBeenCalled());
+    await expect.poll(() => node.onBlock).toHaveBeenCalled();
   });
 
   test("waits briefly for transactions that are being validated", async () => {
     vi.spyOn(node.txManager, "checking", "get").mockReturnValue(1);
     node.worker.submit([value]);
-    await until(() => expect(node.worker.pendingValues).toBe(1));
+    await expect.poll(() => node.worker.pendingValues).toBe(1);
     expect(node.onBlock).not.toHaveBeenCalled();
     await node.advanceUntil(() => expect(node.onBlock).toHaveBeenCalled());
   });

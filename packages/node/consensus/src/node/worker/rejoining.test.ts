@@ -9,7 +9,6 @@ import { nomination, reliesOn, statement, testNode } from "../testing/test-nodes
 import { sampleChain } from "../testing/test-store.ts";
 import { TestWorker, type TestWorkerOptions } from "../testing/test-worker.ts";
 import { txContext } from "../testing/tx-context.ts";
-import { until } from "../testing/until.ts";
 import { ReplayBuffer } from "./replay-buffer.ts";
 
 const b = testNode("b");
@@ -90,7 +89,7 @@ describe("a node that is behind", () => {
     archived = 2;
     const live = nomination(b, 6n, [], chain[LAST]!.block.id);
     for (const message of [externalize(3), externalize(4), externalize(5), live]) node.receive(message);
-    await until(() => expect(node.fetchTxs).toHaveResolvedTimes(3));
+    await expect.poll(() => node.fetchTxs).toHaveResolvedTimes(3);
     forgotten = [3, 4, 5];
     node.onBlock.mockImplementation(() => expect(node.worker.acceptsTransactions).toBe(false));
     await reaches(LAST);

@@ -12,7 +12,6 @@ import { reliesOn, statement, testNode } from "../testing/test-nodes.ts";
 import { sampleChain } from "../testing/test-store.ts";
 import { TestWorker, type TestWorkerOptions } from "../testing/test-worker.ts";
 import { txContext } from "../testing/tx-context.ts";
-import { until } from "../testing/until.ts";
 import { NodeVotes } from "../votes/node-votes.ts";
 
 const b = testNode("b");
@@ -59,15 +58,15 @@ const listBlocks = (): BlockData[] => {
 async function acceptCommit(): Promise<void> {
   await node.txManager.insert(txContext(1));
   say({ kind: "nominate", x: [], y: ballot.values });
-  await until(() => expect(listSent().at(-1)?.topic.kind).toBe("nominatePrepare"));
+  await expect.poll(() => listSent().at(-1)?.topic.kind).toBe("nominatePrepare");
   say(PREPARE);
-  await until(() => expect(listSent().at(-1)?.topic.kind).toBe("commit"));
+  await expect.poll(() => listSent().at(-1)?.topic.kind).toBe("commit");
 }
 
 async function externalize(): Promise<void> {
   await acceptCommit();
   say(COMMIT);
-  await until(() => expect(node.onBlock).toHaveBeenCalled());
+  await expect.poll(() => node.onBlock).toHaveBeenCalled();
 }
 
 beforeEach(() => {
@@ -84,7 +83,7 @@ describe("a restarted node", () => {
     await acceptCommit();
     const formed = node.formBlock.mock.settledResults[0]?.value;
     await restart(chain.slice(0, 3));
-    await until(() => expect(listSent().map(({ topic }) => topic)).toEqual([COMMIT]));
+    await expect.poll(() => listSent().map(({ topic }) => topic)).toEqual([COMMIT]);
     say(COMMIT);
     await node.advanceUntil(() => expect(node.onBlock.mock.calls).toEqual([[formed.block]]));
     expect(node.formBlock).not.toHaveBeenCalled();
@@ -108,7 +107,7 @@ describe("a restarted node", () => {
     await node.idle();
     expect([node.worker.highestIssuedMessage, node.worker.acceptsTransactions]).toEqual([undefined, true]);
     await restart(blocks);
-    await until(() => expect(listSent()).toMatchObject([{ slotIndex: 3n, topic: { kind: "externalize" } }]));
+    await expect.poll(() => listSent()).toMatchObject([{ slotIndex: 3n, topic: { kind: "externalize" } }]);
   });
 
   test("waits for its peers if it voted under other rules", async () => {
@@ -186,7 +185,7 @@ test("a node stops without sending a statement that its stored votes do not cove
   using _store = vi.spyOn(NodeVotes.prototype, "store").mockImplementation(() => {});
   await node.txManager.insert(txContext(1));
   say(PREPARE);
-  await until(() => expect(String(node.onFatal.mock.calls[0])).toMatch(/do not cover/));
+  await expect.poll(() => String(node.onFatal.mock.calls[0])).toMatch(/do not cover/);
   expect([listSent(), node.worker.highestIssuedMessage]).toEqual([[], undefined]);
 });
 
@@ -197,7 +196,7 @@ test("a node stops without sending its vote if it cannot store it", async () => 
   });
   await node.txManager.insert(txContext(1));
   say(PREPARE);
-  await until(() => expect(node.onFatal.mock.calls).toEqual([[failure]]));
+  await expect.poll(() => node.onFatal.mock.calls).toEqual([[failure]]);
   expect([listSent(), node.worker.highestIssuedMessage]).toEqual([[], undefined]);
 });
 
@@ -206,7 +205,7 @@ test("a node with an empty quorum set stores nothing", async () => {
   await restart(chain.slice(0, 1), { votes }, reliesOn());
   const write = vi.spyOn(node.votes, "write");
   node.worker.submit([{ kind: "mintConfigTx", tx: mintConfigTx(1) }]);
-  await until(() => expect(node.onBlock).toHaveBeenCalled());
+  await expect.poll(() => node.onBlock).toHaveBeenCalled();
   expect([write.mock.calls, existsSync(votes)]).toEqual([[], false]);
 });
 
@@ -218,7 +217,7 @@ describe("a node that is shutting down", () => {
     await node.idle();
     expect([node.worker.acceptsTransactions, drained.mock.calls]).toEqual([false, []]);
     say(COMMIT);
-    await until(() => expect(drained).toHaveBeenCalled());
+    await expect.poll(() => drained).toHaveBeenCalled();
     expect(node.ledger.store.blockCount()).toBe(4n);
     say({ kind: "nominate", x: [], y: [{ kind: "mintConfigTx", tx: mintConfigTx(2) }] });
     await node.idle();
@@ -234,10 +233,10 @@ describe("a node that is shutting down", () => {
     node.worker.submit([mint(1)]);
     node.clock.advance(5_000);
     node.worker.submit([mint(2)]);
-    await until(() => expect(node.worker.pendingValues).toBe(1));
+    await expect.poll(() => node.worker.pendingValues).toBe(1);
     expect(drained).not.toHaveBeenCalled();
     say({ kind: "externalize", c: { counter: 1, values: [mint(1)] }, hn: 1 });
-    await until(() => expect(drained).toHaveBeenCalled());
+    await expect.poll(() => drained).toHaveBeenCalled();
   });
 
   test("keeps running while a peer nominates values that it has not voted for", async () => {
@@ -245,7 +244,7 @@ describe("a node that is shutting down", () => {
     const values: ConsensusValue[] = [{ kind: "mintConfigTx", tx: mintConfigTx(1) }];
     const vote = statement(testNode("x"), 3n, { kind: "nominate", x: values, y: [] }, chain[2]!.block.id);
     node.receive(vote);
-    await until(() => expect(node.hasTaken(vote)).toBe(true));
+    await expect.poll(() => node.hasTaken(vote)).toBe(true);
     const drained = vi.fn();
     void node.worker.drain().then(drained);
     for (let turn = 0; turn < 10; turn++) await endOfTurn();

@@ -4,7 +4,6 @@ import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { ServiceAccount, WalletEngine } from "../../model/engine.ts";
 import { ApiClient } from "../../testing/api-client.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { formatAddress } from "../shared/values/results.ts";
 
@@ -36,9 +35,9 @@ const land = (index: number) => {
   return ledger.propose(ledger.proposed.at(index)!);
 };
 const reaches = (transaction_log_id: string, transaction_log: object) =>
-  eventually(async () =>
-    expect(await v2.call("get_transaction_log", { transaction_log_id })).toMatchObject({ transaction_log }),
-  );
+  expect
+    .poll(() => v2.call("get_transaction_log", { transaction_log_id }))
+    .toMatchObject({ transaction_log });
 
 test("a cancelled payment stays pending until the ledger has the cancellation, which is not a deposit", async () => {
   const spend_subaddress = formatAddress(payer.mainAddress);
@@ -121,7 +120,7 @@ test("cancelling a payment that waits for change is free, and stops a call that 
   await v2.call("build_and_submit_transaction", { ...order(), idempotency_key: "stuck" });
   const waiting = v2.refusal("build_and_submit_transaction", order());
   const dryRun = { ...named(), dry_run: true };
-  await eventually(() => v2.call("cancel_transaction", dryRun));
+  await vi.waitFor(() => v2.call("cancel_transaction", dryRun), { timeout: 60_000 });
   const free = { fee_amount: { value: "0" }, cancellation_log: null };
   expect(await v2.call("cancel_transaction", dryRun)).toMatchObject(free);
 

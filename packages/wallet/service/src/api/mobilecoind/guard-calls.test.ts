@@ -1,7 +1,6 @@
 import { AccountKey, publicAddressToApi } from "@mobilecoin-ts/account";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { openGuarded } from "../../operations/startup/open-guarded.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { FEE, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { accountKeyToApi } from "../shared/proposals/api-messages.ts";
 import { guardCalls } from "./guard-calls.ts";
@@ -100,9 +99,9 @@ test("payments with tx_private_key use different inputs, and a repeated one is n
     outlayList: outlays(MOB).map((outlay) => ({ ...outlay, txPrivateKey: new Uint8Array(32).fill(byte) })),
   }));
   await Promise.all(payments.map((payment) => client.sendPayment(payment)));
-  await eventually(async () =>
-    expect(await Array.fromAsync(engine.reads.transactionLogs({ status: "succeeded" }))).toHaveLength(2),
-  );
+  await expect
+    .poll(async () => await Array.fromAsync(engine.reads.transactionLogs({ status: "succeeded" })))
+    .toHaveLength(2);
   await expect(client.sendPayment(payments[0]!)).rejects.toThrow("do not pay it again");
   expect(await Array.fromAsync(engine.reads.transactionLogs())).toHaveLength(2);
 });

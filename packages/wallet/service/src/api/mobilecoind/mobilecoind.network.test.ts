@@ -27,7 +27,6 @@ import {
   type TransparentTransaction,
 } from "@mobilecoin-ts/wire/gen/t3_pb";
 import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
-import { eventually } from "../../testing/eventually.ts";
 import { testEngine } from "../../testing/test-engine.ts";
 import { accountKeyToApi } from "../shared/proposals/api-messages.ts";
 import type { MobilecoindClient } from "./json/route.ts";
@@ -55,12 +54,15 @@ const addMonitor = async (account: AccountKey, firstSubaddress = 0n, numSubaddre
 
 /** Waits until the monitors have scanned the whole ledger. */
 const settled = () =>
-  eventually(async () => {
-    const { blockCount } = await ledger.networkState();
-    for (const monitorId of [shopId, customerId]) {
-      expect((await client.getMonitorStatus({ monitorId })).status?.nextBlock).toBe(blockCount);
-    }
-  });
+  vi.waitFor(
+    async () => {
+      const { blockCount } = await ledger.networkState();
+      for (const monitorId of [shopId, customerId]) {
+        expect((await client.getMonitorStatus({ monitorId })).status?.nextBlock).toBe(blockCount);
+      }
+    },
+    { timeout: 60_000 },
+  );
 
 const balanceOf = async (monitorId: Uint8Array, subaddressIndex = 0n, tokenId = 0n) =>
   (await client.getBalance({ monitorId, subaddressIndex, tokenId })).balance;
@@ -352,9 +354,9 @@ test("a restored wallet finds the change and the proceeds of a swap at any subad
   ledger.fund(maker.subaddress(first), [1_000_000n], 1n);
   ledger.fund(taker.subaddress(first), Array<bigint>(20).fill(MOB));
   const [makerId, takerId] = [await addMonitor(maker, first, 2n), await addMonitor(taker, first, 2n)];
-  await eventually(async () =>
-    expect([await balanceOf(makerId, first, 1n), await balanceOf(takerId, first)]).not.toContain(0n),
-  );
+  await expect
+    .poll(async () => [await balanceOf(makerId, first, 1n), await balanceOf(takerId, first)])
+    .not.toContain(0n);
   const changeSubaddress = first + 1n;
   const [input] = await utxosOf(makerId, first, 1n);
   const { sci } = await client.generateSwap({
@@ -401,8 +403,11 @@ test("reports the sender and recipient of each payment to T3, retrying until it 
   const received = { ...parties, amount: 2n * MOB, reportedDirection: ReportedDirection.RECEIVE };
   // The change memo identifies the payee.
   const sent = { ...parties, amount: 6n * MOB - FEE, reportedDirection: ReportedDirection.SEND };
-  await eventually(() => {
-    for (const report of [received, sent]) expect(taken).toContainEqual(expect.objectContaining(report));
-  });
+  await vi.waitFor(
+    () => {
+      for (const report of [received, sent]) expect(taken).toContainEqual(expect.objectContaining(report));
+    },
+    { timeout: 60_000 },
+  );
   expect(new Set(taken.map(({ publicKeyHex }) => publicKeyHex)).size).toBe(taken.length);
 });

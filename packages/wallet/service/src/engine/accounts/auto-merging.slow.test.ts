@@ -1,7 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import type { ServiceAccount } from "../../model/engine.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
 
 test("merges small outputs for a large payment within the fee budget, and skips accounts that require a spend subaddress", async () => {
@@ -34,7 +33,7 @@ test("merges for a rejected payment if the balance is below the configured amoun
   const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: 18n * MOB, tokenId: 0n } }];
   const pay = () => account.pay({ payees, idempotencyKey: "large" });
   await expect(pay()).rejects.toMatchObject({ code: "WouldNeedDefragmentation" });
-  await eventually(() => expect(account.balances().get(0n)?.maxSpendable).toBe(20n * MOB - 2n * FEE));
+  await expect.poll(() => account.balances().get(0n)?.maxSpendable).toBe(20n * MOB - 2n * FEE);
   await pay();
   expect(network.proposed).toHaveLength(2);
 });

@@ -8,7 +8,6 @@ import type { Connection } from "../../storage/database/program.ts";
 import { RecordStore } from "../../storage/database/record-store.ts";
 import { createMark } from "../../storage/restore-mark.ts";
 import { ApiClient } from "../../testing/api-client.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { copyDatabase, memoryDatabase } from "../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 
@@ -64,9 +63,7 @@ test("no API assigns sequentially after a restore until the next index is set, e
 
   network.fund(accountKey.subaddress(4n), [MOB]);
   expect((await service.setNext(6)).account.next_subaddress_index).toBe("6");
-  await eventually(async () =>
-    expect(await service.engine.reads.deposits()).toMatchObject([{ subaddressIndex: 4n }]),
-  );
+  await expect.poll(() => service.engine.reads.deposits()).toMatchObject([{ subaddressIndex: 4n }]);
   const restarted = await service.restart();
   expect(await restarted.assignNext()).toBe(6n);
   await restarted.setNext(6);

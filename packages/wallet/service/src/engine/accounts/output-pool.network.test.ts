@@ -2,7 +2,6 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { openWallet, type Quote } from "@mobilecoin-ts/sdk";
 import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { eventually } from "../../testing/eventually.ts";
 import { memoryDatabase } from "../../testing/test-database.ts";
 import {
   createLocalBareSigner,
@@ -39,7 +38,7 @@ async function setUp(value: bigint, outputs: number) {
     account,
     /** Waits until this many transactions have been proposed, and includes them in one block. */
     async formBlock(transactions: number) {
-      await eventually(() => expect(accepted.size).toBe(transactions));
+      await expect.poll(() => accepted.size).toBe(transactions);
       const txs = [...accepted.values()];
       accepted.clear();
       network.append(
@@ -100,7 +99,7 @@ describe("with 400 MOB and a pool of 24", () => {
     onTestFinished(() => engine.close());
     const { id } = await engine.importAccount({ accountKey });
     const listUnspent = () => Array.fromAsync(engine.reads.txos(id, { status: "unspent" }));
-    await eventually(async () => expect(await listUnspent()).toHaveLength(24));
+    await expect.poll(() => listUnspent()).toHaveLength(24);
     const account = () => engine.account(id);
     return {
       network,
@@ -166,7 +165,7 @@ describe("with 400 MOB and a pool of 24", () => {
     const order = { to: cold, tokenId: 0n, reserve: 3n * MOB, idempotencyKey: "cold" };
     const { id, outputs } = await account().sweep({ ...order, approve });
     expect(outputs).toMatchObject([{ amount: { value: 397n * MOB - 4n * FEE } }]);
-    await eventually(async () => expect((await listUnspent()).length).toBeGreaterThan(9));
+    await expect.poll(async () => (await listUnspent()).length).toBeGreaterThan(9);
     expect(await account().sweep(order)).toMatchObject({ id, status: "succeeded" });
   });
 });

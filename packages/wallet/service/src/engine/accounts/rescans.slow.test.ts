@@ -4,7 +4,6 @@ import { systemRandom } from "@mobilecoin-ts/curve";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { LocalRingSigner, signUnsignedTx, syncTxos } from "@mobilecoin-ts/transaction/offline";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { eventually } from "../../testing/eventually.ts";
 import { memoryDatabase } from "../../testing/test-database.ts";
 import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { StoredKeyImages } from "../wallet/stored-key-images.ts";
@@ -59,7 +58,7 @@ test.each(["full", "viewOnly"] as const)("a %s account's input is pending after 
   expect((await engine.reads.transactionLog(id)).inputs).toEqual(inputs);
 
   for (let i = 0; i < 20; i++) network.append([]);
-  await eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("failed"));
+  await expect.poll(async () => (await engine.reads.transactionLog(id)).status).toBe("failed");
   expect(balance()).toMatchObject({ pending: 0n, unspent: 5n * MOB });
 });
 
@@ -67,7 +66,7 @@ test("the input of a landed transaction stays spent after every resync", async (
   const { network, engine, account, balance, sign, resync } = await setUp("viewOnly");
   network.fate = "appended";
   const { id } = await account.submit((await sign()).log.id);
-  await eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("succeeded"));
+  await expect.poll(async () => (await engine.reads.transactionLog(id)).status).toBe("succeeded");
   for (let round = 0; round < 2; round++) {
     await resync();
     expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE, unspent: 0n, pending: 0n });
@@ -78,7 +77,7 @@ test("a spent input is not counted while a resync has yet to apply its key image
   const { network, engine, account, balance, sign } = await setUp("viewOnly");
   network.fate = "appended";
   const { id } = await account.submit((await sign()).log.id);
-  await eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("succeeded"));
+  await expect.poll(async () => (await engine.reads.transactionLog(id)).status).toBe("succeeded");
   const released = Promise.withResolvers<void>();
   const { apply } = StoredKeyImages.prototype;
   const held = vi.spyOn(StoredKeyImages.prototype, "apply");
@@ -88,9 +87,9 @@ test("a spent input is not counted while a resync has yet to apply its key image
     return released.promise.then(() => apply.call(this, signal));
   });
   try {
-    await eventually(async () =>
-      expect(await Array.fromAsync(engine.reads.txos(account.id, { receivedOnly: true }))).toHaveLength(2),
-    );
+    await expect
+      .poll(async () => await Array.fromAsync(engine.reads.txos(account.id, { receivedOnly: true })))
+      .toHaveLength(2);
     expect(balance()).toMatchObject({ unverified: CHANGE, unspent: 0n, pending: 0n });
   } finally {
     released.resolve();
@@ -104,7 +103,7 @@ test("the input of a transaction that was submitted elsewhere is unverified afte
   await network.propose(
     signUnsignedTx(unsigned!, { signer: new LocalRingSigner(owner), random: systemRandom }),
   );
-  await eventually(async () => expect((await engine.reads.transactionLog(log.id)).status).toBe("succeeded"));
+  await expect.poll(async () => (await engine.reads.transactionLog(log.id)).status).toBe("succeeded");
   await resync();
   expect(balance()).toMatchObject({ unverified: 5n * MOB + CHANGE });
   expect(account.unsyncedTxos()).toHaveLength(2);
@@ -114,7 +113,7 @@ test("a restart during a resync keeps the input of a landed transaction spent", 
   const { network, database, engine, account, sign } = await setUp("viewOnly");
   network.fate = "appended";
   const { id } = await account.submit((await sign()).log.id);
-  await eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("succeeded"));
+  await expect.poll(async () => (await engine.reads.transactionLog(id)).status).toBe("succeeded");
   await account.resync();
   await engine.close();
 
@@ -151,7 +150,7 @@ test("a resync discards imported key images, and gives none to an output that is
   const tx = signUnsignedTx(unsigned!, { signer: new LocalRingSigner(owner), random: systemRandom });
   network.fate = "appended";
   await account.submit(log.id, { tx });
-  await eventually(async () => expect((await engine.reads.transactionLog(log.id)).status).toBe("succeeded"));
+  await expect.poll(async () => (await engine.reads.transactionLog(log.id)).status).toBe("succeeded");
 
   await resync();
   expect(balance()).toMatchObject({ spent: 5n * MOB, unverified: CHANGE + 20n * MOB, unspent: 0n });

@@ -10,7 +10,6 @@ import type { WalletEngine } from "../../model/engine.ts";
 import { openDirectory } from "../../operations/startup/open-directory.ts";
 import { DERIVED_TABLES, qualify } from "../../storage/database/builder.ts";
 import { databaseFileOf, storeDirectoryOf } from "../../storage/service-directory.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { ledgerOfStrangers, MOB, synced } from "../../testing/test-engine.ts";
 
 const payees = [{ to: AccountKey.random().defaultSubaddress, amount: { value: MOB, tokenId: 0n } }];
@@ -62,7 +61,7 @@ async function createHistory(extend?: (engine: WalletEngine, network: MemoryLedg
   network.fate = "forgotten";
   const expired = await account.pay({ payees, idempotencyKey: "an order's key", tombstoneBlock: 7n });
   for (let i = 0; i < 3; i++) network.append([]);
-  await eventually(async () => expect((await engine.reads.transactionLog(expired.id)).status).toBe("failed"));
+  await expect.poll(async () => (await engine.reads.transactionLog(expired.id)).status).toBe("failed");
   await account.pay({ payees });
   await account.build({ payees });
   await account.build({ payees, isUnsigned: true });
@@ -104,7 +103,7 @@ test("a failed log is rebuilt after an interrupted retry has removed its transac
     const order = { payees, idempotencyKey: "retried" };
     const { id } = await account.pay({ ...order, tombstoneBlock: account.nextBlockIndex + 2n });
     const failed = () =>
-      eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("failed"));
+      expect.poll(async () => (await engine.reads.transactionLog(id)).status).toBe("failed");
     for (let i = 0; i < 3; i++) network.append([]);
     await failed();
     // The retry waits for this payment's change until it times out.

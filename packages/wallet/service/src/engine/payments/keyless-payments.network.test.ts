@@ -11,7 +11,6 @@ import { printableAddress } from "../../model/shapes.ts";
 import { serveEngine } from "../../operations/startup/serve-engine.ts";
 import type { Connection } from "../../storage/database/program.ts";
 import type { Answer } from "../../testing/api-client.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { copyDatabase, memoryDatabase } from "../../testing/test-database.ts";
 import {
   createLocalBareSigner,
@@ -50,7 +49,7 @@ function createNetwork(outputs = 4) {
     await gate.promise;
     return propose(tx);
   };
-  const proposed = (count: number) => eventually(async () => expect(held.size).toBe(count));
+  const proposed = (count: number) => expect.poll(async () => held.size).toBe(count);
   return { ledger, release: gate.resolve, proposed };
 }
 
@@ -160,7 +159,7 @@ test.each(APIS)("%s rejects the repeat of an abandoned request, and names its lo
   const rejection = new RegExp(`RepeatedPayment.*a payment of 20\\S+Z .*check transaction log ${logId}`);
   expect(await service.apis[name]()).toMatch(rejection);
   network.release();
-  await eventually(async () => expect(network.ledger.proposed).not.toEqual([]));
+  await expect.poll(async () => network.ledger.proposed).not.toEqual([]);
   expect(await service.apis[name]()).toMatch(rejection);
   expect(await service.listLogs()).toEqual([logId]);
 
@@ -261,7 +260,7 @@ test("a retry pays if the abandoned request ends with a log that it has not sent
     return end.promise;
   });
   const giveUp = start(service.apis.v2);
-  await eventually(async () => expect(await service.listLogs()).toHaveLength(1));
+  await expect.poll(() => service.listLogs()).toHaveLength(1);
   await giveUp();
   const retry = service.pay();
   await systemClock.sleep(500);
@@ -344,7 +343,7 @@ test("a payment that has failed can be repeated", async () => {
   network.release();
   for (let i = 0; i < 3; i++) ledger.fund(AccountKey.random().defaultSubaddress, [1n]);
   ledger.fate = "appended";
-  await eventually(async () => expect(await service.pay()).toHaveProperty("result"));
+  await expect.poll(() => service.pay()).toHaveProperty("result");
 });
 
 test("the rejection and its end survive a crash before the response", async () => {

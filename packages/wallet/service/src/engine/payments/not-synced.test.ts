@@ -1,7 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test } from "vitest";
 import type { ServiceAccount } from "../../model/engine.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { memoryDatabase } from "../../testing/test-database.ts";
 import {
   createLocalBareSigner,
@@ -43,7 +42,7 @@ test("a call that needs an unchecked output names the scan, and succeeds after i
   const account = engine.account(id);
   network.pauseAt(2n);
   await account.assignAddress("", LATE_ADDRESS);
-  await eventually(() => expect(network.isWaiting).toBe(true));
+  await expect.poll(() => network.isWaiting).toBe(true);
 
   for (const [name, call] of Object.entries(CALLS)) {
     await expect(call(account), name).rejects.toMatchObject({
@@ -54,7 +53,7 @@ test("a call that needs an unchecked output names the scan, and succeeds after i
   }
 
   network.pauseAt();
-  await eventually(() => expect(account.balances().get(0n)?.unspent).toBe(30n * MOB));
+  await expect.poll(() => account.balances().get(0n)?.unspent).toBe(30n * MOB);
   await account.pay(order(MOB));
   expect(ledger.proposed).toHaveLength(1);
 });

@@ -6,7 +6,6 @@ import type { Tx } from "@mobilecoin-ts/transaction";
 import { LocalRingSigner, signUnsignedTx } from "@mobilecoin-ts/transaction/offline";
 import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import type { ServiceOrder } from "../../model/engine.ts";
-import { eventually } from "../../testing/eventually.ts";
 import {
   createLocalBareSigner,
   FEE,
@@ -44,7 +43,7 @@ async function openService() {
       return { tx: tx!, payees: outputs, id: log.id };
     },
     paid: (id: string) =>
-      eventually(async () => expect((await engine.reads.transactionLog(id)).status).toBe("succeeded")),
+      expect.poll(async () => (await engine.reads.transactionLog(id)).status).toBe("succeeded"),
   };
 }
 
@@ -176,16 +175,16 @@ test.each(["pay", "build"] as const)(
     const gate = Promise.withResolvers<void>();
     const authorize = vi.fn(() => gate.promise);
     const retry = account[call]({ ...withdrawal, ...otherMemo, authorize });
-    await eventually(() => expect(authorize).toHaveBeenCalled());
+    await expect.poll(() => authorize).toHaveBeenCalled();
     network.append([]);
-    await eventually(() => expect(events).not.toEqual([]));
+    await expect.poll(() => events).not.toEqual([]);
     expect(events).not.toContain("failed");
     expect((await engine.reads.transactionLog(id)).status).toBe("pending");
     expect(await Array.fromAsync(engine.reads.transactionLogs({ status: "failed" }))).toEqual([]);
     gate.reject(new Error("over the limit"));
     await expect(retry).rejects.toThrow("over the limit");
     expect((await engine.reads.transactionLog(id)).status).toBe("failed");
-    await eventually(() => expect(events.at(-1)).toBe("failed"));
+    await expect.poll(() => events.at(-1)).toBe("failed");
   },
 );
 

@@ -1,7 +1,6 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { LogFilter, WalletEngine } from "../../model/engine.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { memoryDatabase } from "../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { AccountWallet } from "../wallet/account-wallet.ts";
@@ -32,7 +31,7 @@ test("a failed log that is shown as pending is listed and paged as pending", asy
   const { outputs } = await pay("a", 2n);
   for (const key of "bcdef") await pay(key, "be".includes(key) ? 20n : 2n);
   for (let i = 0; i < 3; i++) network.append([]);
-  await eventually(() => expectListed(engine, { status: "failed" }, "fdca"));
+  await vi.waitFor(() => expectListed(engine, { status: "failed" }, "fdca"), { timeout: 60_000 });
   {
     using _byKey = engine.holdPayment({ idempotencyKey: "d" });
     using _byOutput = engine.holdPayment({ publicKeys: outputs.map(({ publicKey }) => publicKey) });

@@ -8,7 +8,6 @@ import { Mobilecoind } from "../../api/mobilecoind/mobilecoind.ts";
 import { logRecordCodec, transactionLogOf } from "../../model/records/log-record.ts";
 import { RecordStore } from "../../storage/database/record-store.ts";
 import { createMark } from "../../storage/restore-mark.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { memoryDatabase } from "../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 
@@ -70,7 +69,7 @@ test.each([
   const { network, engine, advance } = await openRestored(3n, { findQuorumBlockCount: () => undefined });
   network.readTime = () => signedAt;
   await advance(5);
-  await eventually(() => expect(engine.syncStatus.restoreBlocksRemaining).toBe(remaining));
+  await expect.poll(() => engine.syncStatus.restoreBlocksRemaining).toBe(remaining);
   network.readTime = readTime;
   await advance(3);
   expect(engine.syncStatus.restoreBlocksRemaining).toBeUndefined();

@@ -11,7 +11,6 @@ import { readFullService } from "../../operations/migration/full-service/read-fu
 import { takeOver } from "../../operations/migration/migrate.ts";
 import { startWalletService, type WalletService } from "../../operations/startup/start-wallet-service.ts";
 import { type Answer, ApiClient } from "../../testing/api-client.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { writeFullServiceDatabase } from "../../testing/full-service-database.ts";
 import { httpRequest } from "../../testing/http-request.ts";
 import { memoryDatabase } from "../../testing/test-database.ts";
@@ -63,9 +62,7 @@ const pay = (idempotency_key: string, apiKey?: string, from = accountId, to = pa
 async function expectPaid(response: Answer): Promise<void> {
   expect(response.error).toBeUndefined();
   const { id } = response.result.transaction_log;
-  await eventually(async () =>
-    expect((await service.engine.reads.transactionLog(id)).status).toBe("succeeded"),
-  );
+  await expect.poll(async () => (await service.engine.reads.transactionLog(id)).status).toBe("succeeded");
   await inStep(service.engine, network);
 }
 
@@ -195,7 +192,7 @@ test("while the device waits, the service scans and pays from other accounts", a
   device.answers.transaction = "wait";
   // The account has a single output, so the second payment has to wait for the change of the first.
   const payments = [pay("third"), pay("fourth")];
-  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await expect.poll(() => device.prompt).toBe("transaction");
   await expectPaid(await pay("refund", OPERATOR, payeeId, payeeId));
   await fund(7n);
   expect(balance()).toMatchObject({ unverified: 7n });
@@ -213,7 +210,7 @@ test("an expired payment fails without a prompt, and repeating the call signs it
   const { exchanges } = device;
   while ((await network.networkState()).blockCount <= BigInt(tombstone_block_index))
     network.fund(stranger, [1n]);
-  await eventually(async () => expect((await service.engine.reads.transactionLog(id)).status).toBe("failed"));
+  await expect.poll(async () => (await service.engine.reads.transactionLog(id)).status).toBe("failed");
   expect(device.exchanges).toBe(exchanges);
   network.fate = "appended";
   await expectPaid(await pay("lost"));
@@ -223,7 +220,7 @@ test("a retry during the prompt joins the first call", async () => {
   device.answers.transaction = "wait";
   device.prompts.length = 0;
   const first = pay("retried");
-  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await expect.poll(() => device.prompt).toBe("transaction");
   const retry = pay("retried");
   await inStep(service.engine, network);
   device.answers.transaction = "approve";
@@ -237,10 +234,10 @@ test("a resync during the prompt abandons the payment and reserves no funds", as
   const [before, proposed] = [balance(), network.proposed.length];
   device.answers.transaction = "wait";
   const payment = pay("resynced");
-  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await expect.poll(() => device.prompt).toBe("transaction");
   await service.engine.account(accountId).resync();
   expect((await payment).error.data.code).toBe("OutcomeUnknown");
-  await eventually(() => expect(device.prompt).toBeUndefined());
+  await expect.poll(() => device.prompt).toBeUndefined();
   restoreDevice();
   await inStep(service.engine, network);
   await sync();
@@ -254,7 +251,7 @@ test("a shutdown during the prompt responds to the caller and releases the limit
   const limited = await newKey({ scopes: ["submit"], daily_limits: { 0: `${MOB + FEE}` } });
   device.answers.transaction = "wait";
   const payment = pay("shut down", limited).catch((error: unknown) => ({ error }));
-  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await expect.poll(() => device.prompt).toBe("transaction");
   await service.close();
   restoreDevice();
   service = await start("first");
@@ -332,7 +329,7 @@ test("a sync or payment that joins an earlier sync also covers the outputs that 
   device.openApp("MobileCoin");
   device.answers.sync = "wait";
   const first = account.syncWithHardwareWallet();
-  await eventually(() => expect(device.prompt).toBe("sync"));
+  await expect.poll(() => device.prompt).toBe("sync");
   await deposit(100n * MOB);
   const unverified = account.syncWithHardwareWallet().then(() => account.balances().get(0n)?.unverified);
   const payment = account.pay(orderOf(50n * MOB));
@@ -349,11 +346,11 @@ test.for(["resync", "removal"])("a %s of the account withdraws the prompt of a b
     () => "signed",
     (error: unknown) => error,
   );
-  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await expect.poll(() => device.prompt).toBe("transaction");
   await (action === "resync" ? account.resync() : engine.removeAccount(account.id));
   device.answers.transaction = "approve";
   expect(await build).toMatchObject({ code: "Closed" });
-  await eventually(() => expect(device.connections).toBe(0));
+  await expect.poll(() => device.connections).toBe(0);
   expect(await Array.fromAsync(engine.reads.transactionLogs())).toEqual([]);
 });
 
@@ -371,7 +368,7 @@ test("closing the engine during a prompt abandons the payment", async () => {
   // The code depends on whether the device or the account's wallet reports the shutdown first.
   const code = expect.stringMatching(/^(Closed|OutcomeUnknown)$/);
   const payment = expect(account.pay(orderOf(MOB))).rejects.toMatchObject({ code });
-  await eventually(() => expect(device.prompt).toBe("transaction"));
+  await expect.poll(() => device.prompt).toBe("transaction");
   await engine.close();
   await payment;
 
@@ -393,7 +390,7 @@ test("the queue for the device is bounded, and closing the engine empties it", a
     expect(engine.importFromHardwareWallet()).rejects.toMatchObject({ code: "Closed" }),
   );
   await expect(engine.importFromHardwareWallet()).rejects.toMatchObject({ code: "DeviceBusy" });
-  await eventually(() => expect(waiting.prompt).toBe("sync"));
+  await expect.poll(() => waiting.prompt).toBe("sync");
   await engine.close();
   await Promise.all(imports);
   expect([waiting.prompts, waiting.connections]).toEqual([["sync"], 0]);

@@ -14,7 +14,6 @@ import { accountKeyToApi } from "../../api/shared/proposals/api-messages.ts";
 import { formatAddress } from "../../api/shared/values/results.ts";
 import type { RestoreOptions } from "../../storage/restore-mark.ts";
 import { ApiClient } from "../../testing/api-client.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { ledgerOfStrangers, MOB, synced } from "../../testing/test-engine.ts";
 import { observeEngine } from "../startup/engine-metrics.ts";
 import { openDirectory } from "../startup/open-directory.ts";
@@ -71,7 +70,7 @@ async function open(name: string) {
       (await v2.call("assign_address_for_account", { account_id: account.id, ...params })).address,
     close: () => parts.disposeAsync(),
     backUp: (file = "backup") => backUpWalletService(join(parent, name), join(parent, file)),
-    reaches: (key: string, log: object) => eventually(async () => expect(await find(key)).toMatchObject(log)),
+    reaches: (key: string, log: object) => expect.poll(() => find(key)).toMatchObject(log),
     /** Sends a payment that the node loses, and that expires after the next block by default. */
     async lose(request: object, lifetime = 1n) {
       network.fate = "forgotten";
@@ -167,9 +166,9 @@ test("no API builds a payment that had failed in the backup until the doubt ends
   const payment = { senderMonitorId: monitorId, outlayList: [outlay] };
   const { txProposal } = await client.sendPayment({ ...payment, tombstone });
   await lost.advance(1);
-  await eventually(async () =>
-    expect(await Array.fromAsync(lost.engine.reads.transactionLogs({ status: "failed" }))).toHaveLength(2),
-  );
+  await expect
+    .poll(async () => await Array.fromAsync(lost.engine.reads.transactionLogs({ status: "failed" })))
+    .toHaveLength(2);
   await lost.backUp();
   await lost.close();
   network.fate = "appended";

@@ -5,14 +5,13 @@ import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { createLogger } from "@mobilecoin-ts/service";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { startJsonRpc } from "../../api/json-rpc/start-json-rpc.ts";
 import { guardCalls } from "../../api/mobilecoind/guard-calls.ts";
 import { startMobilecoindJson } from "../../api/mobilecoind/json/gateway.ts";
 import { Mobilecoind } from "../../api/mobilecoind/mobilecoind.ts";
 import { ROUTES } from "../../api/rest/routes.ts";
 import type { WalletEngine } from "../../model/engine.ts";
-import { eventually } from "../../testing/eventually.ts";
 import { httpRequest } from "../../testing/http-request.ts";
 import { synced, testEngine } from "../../testing/test-engine.ts";
 import { openGuarded } from "./open-guarded.ts";
@@ -170,13 +169,16 @@ test("changing a key clears the settings that are omitted", async () => {
 
 test("readiness needs no key, and HEAD ends even for an event stream", async () => {
   const { url, gateway } = await serve({ apiKey: API_KEY });
-  await eventually(async () => {
-    const { status, text } = await httpRequest(`${url}/ready`);
-    expect([status, JSON.parse(text)]).toEqual([
-      200,
-      { is_ready: true, state: "synced", blocks_behind: "0" },
-    ]);
-  });
+  await vi.waitFor(
+    async () => {
+      const { status, text } = await httpRequest(`${url}/ready`);
+      expect([status, JSON.parse(text)]).toEqual([
+        200,
+        { is_ready: true, state: "synced", blocks_behind: "0" },
+      ]);
+    },
+    { timeout: 60_000 },
+  );
   const headers = { ...KEY, accept: "text/event-stream" };
   for (const page of [
     `${url}//ready/`,

@@ -5,7 +5,6 @@ import { encodeTxProposeAad } from "../../../messages/index.ts";
 import { testNode } from "../../testing/test-nodes.ts";
 import { testPeerService } from "../../testing/test-peer-service.ts";
 import { txContext } from "../../testing/tx-context.ts";
-import { until } from "../../testing/until.ts";
 
 const b = testNode("b");
 const c = testNode("c");
@@ -36,7 +35,7 @@ describe("transactions from a peer", () => {
     accept.mockClear();
     const responded = vi.fn();
     const response = client.peerTxPropose(request).then(responded);
-    await until(() => expect(accept).toHaveBeenCalledTimes(2));
+    await expect.poll(() => accept).toHaveBeenCalledTimes(2);
     await client.getLatestMsg({});
     expect(responded).not.toHaveBeenCalled();
     check.resolve();

@@ -18,7 +18,6 @@ import { TimestampResultCode } from "@mobilecoin-ts/wire/gen/watcher_pb";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { openEngineOn } from "../../../engine/open-engine.ts";
 import type { LedgerReads, SignatureSource } from "../../../model/ledger-reads.ts";
-import { eventually } from "../../../testing/eventually.ts";
 import { memoryDatabase } from "../../../testing/test-database.ts";
 import type { MobilecoindClient } from "../json/route.ts";
 import { Mobilecoind } from "../mobilecoind.ts";
@@ -73,7 +72,9 @@ beforeAll(async () => {
   );
   ({ ledger } = engine);
   ({ client } = new Mobilecoind({ engine, chainId: "local" }));
-  await eventually(async () => expect((await client.getLedgerInfo({})).blockCount).toBe(3n));
+  await vi.waitFor(async () => expect((await client.getLedgerInfo({})).blockCount).toBe(3n), {
+    timeout: 60_000,
+  });
 });
 
 afterAll(() => closing.disposeAsync());

@@ -5,7 +5,6 @@ import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { type SubmitTxResponse, TxStatus } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import type { Connection } from "../../../storage/database/program.ts";
-import { eventually } from "../../../testing/eventually.ts";
 import { memoryDatabase } from "../../../testing/test-database.ts";
 import { ledgerOfStrangers, MOB, synced, testEngine } from "../../../testing/test-engine.ts";
 import { accountKeyToApi } from "../../shared/proposals/api-messages.ts";
@@ -46,7 +45,7 @@ async function openService(database: Connection = memoryDatabase()) {
     order: { senderMonitorId: monitorId, outlayList: [outlay] },
     utxos: async () => (await client.getAllUnspentTxOut({ monitorId })).outputList,
     reaches: (receipts: Receipts, expected: readonly TxStatus[]) =>
-      eventually(async () => expect(await statuses(receipts)).toEqual(expected)),
+      expect.poll(() => statuses(receipts)).toEqual(expected),
   };
 }
 
@@ -66,7 +65,7 @@ test("the receipt of a replaced transaction has the status of its payment, witho
   const [first] = network.proposed;
   await spendElsewhere(sent.txProposal!.inputList[0]!.txOut!.publicKey!.data);
   const findRebuilt = () => network.proposed.slice(network.proposed.findIndex((tx) => tx !== first) + 1);
-  await eventually(() => expect(findRebuilt().at(-1)?.prefix.inputs).toBeDefined());
+  await expect.poll(() => findRebuilt().at(-1)?.prefix.inputs).toBeDefined();
   const lookups = [vi.spyOn(engine.ledger, "blockOfTxOut"), vi.spyOn(engine.ledger, "spentIn")];
   expect(await statuses(sent)).toEqual(UNKNOWN);
   network.fates.push("appended");
@@ -122,7 +121,7 @@ test("a failed payment has no outcome during a call with its tx_private_key", as
   const rings = Promise.withResolvers<never>();
   const query = vi.spyOn(network, "provenTxOuts").mockReturnValue(rings.promise);
   const retry = client.sendPayment(keyed);
-  await eventually(() => expect(query).toHaveBeenCalled());
+  await expect.poll(() => query).toHaveBeenCalled();
   expect(await statuses(sent)).toEqual(UNKNOWN);
   rings.reject(new Error("the node is down"));
   await expect(retry).rejects.toThrow();
@@ -171,7 +170,7 @@ test("an expired payment fails, but not before a restored service has caught up"
   const status = async () => (await daemon.client.getTxStatusAsSender(request)).status;
   expect(await status()).toBe(TxStatus.Unknown);
   blocks.mockRestore();
-  await eventually(async () => expect(await status()).toBe(TxStatus.TombstoneBlockExceeded));
+  await expect.poll(() => status()).toBe(TxStatus.TombstoneBlockExceeded);
 });
 
 test("any other receipt has the reference's status", async () => {

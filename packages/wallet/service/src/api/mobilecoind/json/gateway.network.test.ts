@@ -1,8 +1,7 @@
 import { AccountKey } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
-import { afterAll, beforeAll, expect, test } from "vitest";
-import { eventually } from "../../../testing/eventually.ts";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { testEngine } from "../../../testing/test-engine.ts";
 import { jsonSchemaOf } from "../../shared/values/json-schema.ts";
 import { Mobilecoind } from "../mobilecoind.ts";
@@ -55,7 +54,9 @@ function post(path: string, body?: object) {
 
 async function settled(): Promise<void> {
   const { blockCount } = await ledger.networkState();
-  await eventually(async () => expect((await get(monitor)).next_block).toBe(Number(blockCount)));
+  await vi.waitFor(async () => expect((await get(monitor)).next_block).toBe(Number(blockCount)), {
+    timeout: 60_000,
+  });
 }
 
 test("makes and looks up a payment as the gateway's manual describes", async () => {

@@ -1,7 +1,6 @@
 import { createServer, type IncomingHttpHeaders } from "node:http";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { z } from "zod";
-import { eventually } from "../../../testing/eventually.ts";
 import { TestShop } from "../../../testing/test-shop.ts";
 
 const SECRET = "hunter2";
@@ -34,7 +33,7 @@ test("headers survive a restart, a rotation and a restore, and are never returne
     await step();
     received.length = 0;
     await shop.pay({ subaddress_index: "0" }, [1n]);
-    await eventually(() => expect(received.at(-1)).toMatchObject({ authorization: `Bearer ${SECRET}` }));
+    await expect.poll(() => received.at(-1)).toMatchObject({ authorization: `Bearer ${SECRET}` });
   }
   const responses = [added, await shop.call("/webhooks"), await shop.call("/audit-log")];
   expect(responses.map(({ status }) => status)).toEqual([200, 200, 200]);

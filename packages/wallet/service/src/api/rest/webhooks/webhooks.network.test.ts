@@ -7,7 +7,6 @@ import { useProxy } from "@mobilecoin-ts/service/proxy";
 import { startTestProxy } from "@mobilecoin-ts/service/testing";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { StoredValue } from "../../../storage/stored-value.ts";
-import { eventually } from "../../../testing/eventually.ts";
 import { depositOf, ScriptedEngine } from "../../../testing/scripted-engine.ts";
 import { accountSource, depositSource } from "../feeds/deposit-source.ts";
 import { storedHeaders } from "./custom-headers.ts";
@@ -112,7 +111,7 @@ test("delivers signed deposits in order, starting from when the webhook was adde
   scripted.deposit(depositOf(0));
   const { secret } = await webhooks.add(settings());
   scripted.deposit(depositOf(1), depositOf(2));
-  await eventually(() => expect(receiver.cursors).toEqual(["c1", "c2"]));
+  await expect.poll(() => receiver.cursors).toEqual(["c1", "c2"]);
   const [{ headers, body }] = receiver.messages as [Message];
   // Receivers have stored ids in this format, and need the public key if the service moves between a ledger and Fog.
   expect(headers["webhook-id"]).toBe("deposit_txo1");
@@ -136,7 +135,7 @@ const HOUR_MS = 3_600_000;
 async function verifyNext(...secrets: string[]): Promise<boolean[]> {
   const index = receiver.messages.length;
   scripted.deposit(depositOf(index));
-  await eventually(() => expect(webhooks.all[0]?.progress.cursor).toBe(`c${index}`));
+  await expect.poll(() => webhooks.all[0]?.progress.cursor).toBe(`c${index}`);
   return secrets.map((secret) => isSignedWith(secret, receiver.messages[index]!));
 }
 
@@ -175,7 +174,7 @@ test("keeps a backlog through a rotation, and reports where a replacement must s
   expect(count).toBe(2);
   await webhooks.remove(webhook.id);
   await webhooks.add(settings({ url: other.url, after }));
-  await eventually(() => expect(other.cursors).toEqual(["c1", "c2"]));
+  await expect.poll(() => other.cursors).toEqual(["c1", "c2"]);
 });
 
 test("retries a failing receiver with backoff, without delaying other receivers", async () => {
@@ -183,10 +182,10 @@ test("retries a failing receiver with backoff, without delaying other receivers"
   await webhooks.add(settings({ url: other.url }));
   receiver.answers.push({ status: 500 }, { status: 503 }, { status: 404 });
   scripted.deposit(depositOf(0), depositOf(1));
-  await eventually(() => expect(receiver.cursors).toEqual(["c0", "c0", "c0", "c0", "c1"]));
+  await expect.poll(() => receiver.cursors).toEqual(["c0", "c0", "c0", "c0", "c1"]);
   expect(new Set(receiver.messages.slice(0, 4).map(({ headers }) => headers["webhook-id"])).size).toBe(1);
   expect(clock.pauses).toEqual([5_000, 10_000, 20_000]);
-  await eventually(() => expect(other.cursors).toEqual(["c0", "c1"]));
+  await expect.poll(() => other.cursors).toEqual(["c0", "c1"]);
 });
 
 test("Retry-After lengthens the backoff up to its maximum, and never shortens it", async () => {
@@ -194,7 +193,7 @@ test("Retry-After lengthens the backoff up to its maximum, and never shortens it
   for (const delay of ["120", "1", "soon", "999999999"])
     receiver.answers.push({ status: 429, "retry-after": delay });
   scripted.deposit(depositOf(0));
-  await eventually(() => expect(receiver.cursors).toHaveLength(5));
+  await expect.poll(() => receiver.cursors).toHaveLength(5);
   expect(clock.pauses).toEqual([120_000, 10_000, 20_000, 6 * 3_600_000]);
 });
 
@@ -212,9 +211,9 @@ test.each([-10, 10])("a clock step of %i days neither delays nor stops the retri
   await webhooks.add(settings());
   receiver.answers.push({ status: 500 }, { status: 500 });
   scripted.deposit(depositOf(0));
-  await eventually(() =>
-    expect(webhooks.all[0]!.progress).toSatisfy(({ isStopped, cursor }) => isStopped || cursor === "c0"),
-  );
+  await expect
+    .poll(() => webhooks.all[0]!.progress)
+    .toSatisfy(({ isStopped, cursor }) => isStopped || cursor === "c0");
   expect(clock.pauses).toEqual([5_000, 10_000]);
   expect(webhooks.all[0]!.progress.deliveredAt).toBe(readWallTime());
 });
@@ -223,24 +222,24 @@ test("stops after days of failures, and delivers everything once resumed", async
   const { webhook } = await webhooks.add(settings());
   receiver.answers.push(...Array.from({ length: 100 }, () => ({ status: 500 })));
   scripted.deposit(depositOf(0));
-  await eventually(() => expect(webhooks.all[0]!.progress.isStopped).toBe(true));
+  await expect.poll(() => webhooks.all[0]!.progress.isStopped).toBe(true);
   expect(webhooks.all[0]!.progress.lastFailure).toBe("the receiver responded with status 500");
   expect(clock.time - Date.UTC(2026, 0, 5)).toBeGreaterThan(5 * 86_400_000);
   receiver.answers.length = 0;
   receiver.messages.length = 0;
   scripted.deposit(depositOf(1));
   await webhooks.resume(webhook.id);
-  await eventually(() => expect(receiver.cursors).toEqual(["c0", "c1"]));
+  await expect.poll(() => receiver.cursors).toEqual(["c0", "c1"]);
 });
 
 test("after a restart, sends only the events that were not delivered yet", async () => {
   await webhooks.add(settings());
   scripted.deposit(depositOf(0));
-  await eventually(() => expect(webhooks.all[0]!.progress.cursor).toBe("c0"));
+  await expect.poll(() => webhooks.all[0]!.progress.cursor).toBe("c0");
   await webhooks.close();
   scripted.deposit(depositOf(1));
   await open();
-  await eventually(() => expect(receiver.cursors).toEqual(["c0", "c1"]));
+  await expect.poll(() => receiver.cursors).toEqual(["c0", "c1"]);
   await webhooks.remove(webhooks.all[0]!.webhook.id);
   await webhooks.close();
   await open();
@@ -252,11 +251,11 @@ test("overlapping resumes leave one delivery, which ends with the webhook's remo
   await webhooks.add(settings({ url: other.url }));
   await Promise.all([webhooks.resume(id), webhooks.resume(id), webhooks.resume(id)]);
   scripted.deposit(depositOf(0));
-  await eventually(() => expect(webhooks.all[0]!.progress.cursor).toBe("c0"));
+  await expect.poll(() => webhooks.all[0]!.progress.cursor).toBe("c0");
   const results = await Promise.allSettled([webhooks.resume(id), webhooks.remove(id), webhooks.resume(id)]);
   expect(results.map(({ status }) => status)).toEqual(["fulfilled", "fulfilled", "rejected"]);
   scripted.deposit(depositOf(1), depositOf(2));
-  await eventually(() => expect(other.cursors).toEqual(["c0", "c1", "c2"]));
+  await expect.poll(() => other.cursors).toEqual(["c0", "c1", "c2"]);
   expect(receiver.cursors).toEqual(["c0"]);
   expect(webhooks.all).toHaveLength(1);
 });
@@ -268,7 +267,7 @@ test("no delivery outlives closing, or an opening that fails", async () => {
   await expect(open("not a URL")).rejects.toMatchObject({ code: "InvalidArgument" });
   await open();
   scripted.deposit(depositOf(0), depositOf(1));
-  await eventually(() => expect(webhooks.all[0]!.progress.cursor).toBe("c1"));
+  await expect.poll(() => webhooks.all[0]!.progress.cursor).toBe("c1");
   expect(receiver.cursors).toEqual(["c0", "c1"]);
 });
 
@@ -277,18 +276,18 @@ test("a resume that cannot be stored does not stop the deliveries", async () => 
   vi.spyOn(StoredValue.prototype, "update").mockRejectedValueOnce(new Error("the disk is full"));
   await expect(webhooks.resume(id)).rejects.toThrow("the disk is full");
   scripted.deposit(depositOf(0));
-  await eventually(() => expect(receiver.cursors).toEqual(["c0"]));
+  await expect.poll(() => receiver.cursors).toEqual(["c0"]);
 });
 
 test("follows redirects up to the limit, and resends the same message", async () => {
   receiver.answers.push({ status: 307, location: other.url }, { status: 307, location: other.url });
   await webhooks.add(settings({ redirects: 1 }));
   scripted.deposit(depositOf(0));
-  await eventually(() => expect(other.cursors).toEqual(["c0"]));
+  await expect.poll(() => other.cursors).toEqual(["c0"]);
   expect(other.messages[0]).toMatchObject({ headers: { "webhook-id": "deposit_txo0" } });
   await webhooks.remove(webhooks.all[0]!.webhook.id);
   await webhooks.add(settings({ after: "" }));
-  await eventually(() => expect(receiver.cursors).toEqual(["c0", "c0", "c0"]));
+  await expect.poll(() => receiver.cursors).toEqual(["c0", "c0", "c0"]);
   expect(other.messages).toHaveLength(1);
 });
 
@@ -299,7 +298,7 @@ test("sends custom headers until a redirect leaves the origin", async () => {
   other.answers.push({ status: 307, location: receiver.url });
   await webhooks.add(settings({ redirects: 3, headers }));
   scripted.deposit(depositOf(0), depositOf(1));
-  await eventually(() => expect(receiver.cursors).toEqual(["c0", "c0", "c0", "c1"]));
+  await expect.poll(() => receiver.cursors).toEqual(["c0", "c0", "c0", "c1"]);
   const sent = ({ messages }: Receiver) => messages.map((message) => "authorization" in message.headers);
   expect(sent(receiver)).toEqual([true, true, false, true]);
   expect(sent(other)).toEqual([false]);
@@ -317,7 +316,7 @@ test("stores custom headers for their own webhook, until it no longer exists", a
   await webhooks.remove(removed);
   expect(await readIds()).toEqual([kept]);
   scripted.deposit(depositOf(0));
-  await eventually(() => expect(other.messages).toHaveLength(1));
+  await expect.poll(() => other.messages).toHaveLength(1);
   expect(other.messages[0]?.headers).not.toHaveProperty("authorization");
 
   await webhooks.close();
@@ -358,7 +357,7 @@ test("full-service's webhook reports which accounts received funds, as long as i
   await webhooks.close();
   await open(receiver.url);
   scripted.deposit(depositOf(0), depositOf(1));
-  await eventually(() => expect(receiver.messages.map(({ body }) => body)).toEqual(['{"accounts":["a1"]}']));
+  await expect.poll(() => receiver.messages.map(({ body }) => body)).toEqual(['{"accounts":["a1"]}']);
   await webhooks.close();
   await open();
   expect(webhooks.all).toEqual([]);
