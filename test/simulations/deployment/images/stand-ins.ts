@@ -38,7 +38,7 @@ export function postgresImage(files: string, user: number): Image {
 export function seaweedImage(files: string): Image {
   const base = baseImage(files);
   const target = "/usr/local/bin/weed";
-  addFile(files, target, `#!/bin/sh\nexec node ${SOURCES}/simulations/deployment/images/weed.ts "$@"\n`);
+  addFile(files, target, `#!/bin/sh\nexec node ${SOURCES}/test/simulations/deployment/images/weed.ts "$@"\n`);
   const installed = globSync((process.env.PATH ?? "").split(":").map((directory) => join(directory, "weed")));
   const mounts = [...base.mounts, ...installed.slice(0, 1).map((source) => ({ source, target }))];
   return { ...base, mounts, entrypoint: ["weed"] };
