@@ -48,6 +48,15 @@ test.each<[string, PaymentRecord, Partial<PaymentRecord>]>([
   expect(() => assertChange(before, { ...before, ...change })).toThrow(rule);
 });
 
+// biome-ignore format: one row per line
+test.each<[string, PaymentRecord, Partial<PaymentRecord>]>([
+  ["a stopped payment is abandoned", exported, { state: { kind: "abandoned" }, cancelRequest: "stopped" }],
+  ["a stopped payment is void", fresh, { state: voided, cancelRequest: "barred" }],
+  ["an identical rebuild repeats an exposed transaction", exported, { attempts: [attempt, ...exported.attempts] }],
+])("no assertion fails if %s", (_, before, change) => {
+  expect(() => assertChange(before, { ...before, ...change })).not.toThrow();
+});
+
 test("a transition checks its change", () => {
   // A real generation is never negative.
   const record = { ...fresh, generation: undefined };
@@ -55,7 +64,7 @@ test("a transition checks its change", () => {
   expect(() => transition(record, event)).toThrow("generation never decreases");
 });
 
-test("no event fails an assertion, even for a stored record that today's transitions cannot produce", () => {
+test("no event fails an assertion, even for a stored record that today's transitions cannot produce", async () => {
   const some = fc.constantFrom;
   const just = <const T>(value: T) => fc.constant(value);
   const flag = fc.boolean();
@@ -130,7 +139,7 @@ test("no event fails an assertion, even for a stored record that today's transit
       }
     }
   });
-  fc.assert(property, { numRuns: 1_000 });
+  await fc.assert(property, { numRuns: 1_000 });
 });
 
 test("a failed assertion during tracking reaches the waiting caller, with an unknown outcome", async () => {

@@ -319,7 +319,7 @@ export function assertChange(before: PaymentRecord, after: PaymentRecord): void 
     assertInvariant(isOpen(after), "a payment stays open while its transaction can land");
     if (isExposed)
       assertInvariant(
-        kept.some((attempt) => attempt.isExposed || attempt.id !== id),
+        kept.some((attempt) => attempt.isExposed || attempt.unsignedId === id),
         "an exposed transaction stays exposed",
       );
   }
