@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
-import { createGlobs, OFFLINE_TIERS, type Tier } from "./scripts/test-run/tiers.ts";
+import { createGlobs, OFFLINE_TIERS, type Tier, UNIT_POLL } from "./scripts/test-run/tiers.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -11,9 +11,6 @@ declare module "vitest" {
 
 // Timeouts catch hangs and do not measure speed. A busy machine can be ten times slower than an idle one.
 const TIMEOUT_MS = 300_000;
-
-/** A unit test waits only for work in its own process, which takes milliseconds, so a broken condition can fail early. */
-const UNIT = { expect: { poll: { timeout: 10_000, interval: 1 } } };
 
 /**
  * These tiers run together, with more workers than cores, because their processes often wait for each other. Vitest caps
@@ -34,7 +31,7 @@ function defineTier(
       testTimeout: TIMEOUT_MS,
       hookTimeout: TIMEOUT_MS,
       // Time out before the test does, so that the error names the pending assertion.
-      expect: { poll: { timeout: 0.8 * TIMEOUT_MS } },
+      expect: { poll: tier === "unit" ? UNIT_POLL : { timeout: 0.8 * TIMEOUT_MS } },
       // Tests that listen need separate processes. A child process holds its parent's sockets while it starts, so one
       // thread's `spawn` would keep a port in use that another thread has just closed.
       pool: OFFLINE_TIERS.includes(tier) ? "threads" : "forks",
@@ -73,8 +70,8 @@ function defineReloadTests(
 export default defineConfig({
   test: {
     projects: [
-      defineTier("unit", UNIT),
-      defineReloadTests("unit", UNIT),
+      defineTier("unit"),
+      defineReloadTests("unit"),
       defineTier("slow", WAITING),
       defineReloadTests("slow", WAITING),
       defineTier("upstream"),

@@ -1,10 +1,12 @@
 // Vitest stops its workers after every run. This runner never finishes its first run, and serves requests instead.
 import { on } from "node:events";
+import { relative, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { BroadcastChannel } from "node:worker_threads";
 import * as fc from "fast-check";
 import { inject, type RunnerTask, type RunnerTestFile, TestRunner, vi } from "vitest";
 import { startTests } from "vitest/internal/browser";
+import { findTiers, UNIT_POLL } from "../test-run/tiers.ts";
 import { CHANNEL, type Hits, type RunRequest, type RunResult } from "./messages.ts";
 import { ModuleReloader } from "./module-reloader.ts";
 
@@ -31,6 +33,7 @@ const modules = new ModuleReloader(sources);
 export default class MutationRunner extends TestRunner {
   #request: RunRequest | undefined;
   #tests: RunnerTask[] = [];
+  readonly #defaultPoll = this.config.expect.poll;
 
   async onBeforeCollect(): Promise<void> {
     if (this.#request !== undefined) return;
@@ -85,6 +88,10 @@ export default class MutationRunner extends TestRunner {
     const coverage = stryker.mutantCoverage;
     coverage.static = {};
     coverage.perTest = {};
+
+    // One project runs all tiers. With its longer wait, a unit test would time out instead of failing.
+    const isUnit = findTiers(relative(this.config.root, file).replaceAll(sep, "/")).includes("unit");
+    Object.assign(this.config.expect, { poll: isUnit ? UNIT_POLL : this.#defaultPoll });
 
     const start = performance.now();
     const tasks = (await startTests([file], this)).flatMap(listTasks);

@@ -13,6 +13,9 @@ export const TEST_DIRECTORIES = ["apps", "bench", "packages", "scripts", "test"]
 /** The tiers whose tests need no server, and must not listen on a port. They differ only in their duration. */
 export const OFFLINE_TIERS: readonly Tier[] = ["unit", "slow"];
 
+/** The unit tier's settings for `expect.poll`. Its tests wait only for milliseconds of work, so a broken condition can fail early. */
+export const UNIT_POLL = { timeout: 10_000, interval: 1 };
+
 /** The ending of the long tests that `.ci/run weekly` runs. `.ci/run nightly` runs the other long tests. */
 export const WEEKLY_ENDING = ".long.weekly.test.ts";
 
