@@ -52,6 +52,32 @@ tar --create --file "\$PGDATA/configuration.tar" --directory "\$CONFIG_DIR" .
 $writer --config=/mnt/fog-backup/pgbackrest.conf --stanza=fog --type=full backup
 END
 
+# A restore stops at the first missing segment, which pgBackRest's own check does not notice. This script exits with 10 if a
+# segment since the start of the last backup is missing or on another timeline, and no backup is running.
+# An earlier copy may belong to another machine's postgres user.
+rm -f /mnt/fog-backup/check-archive.sh
+cat >/mnt/fog-backup/check-archive.sh <<'END'
+set -eu
+. /mnt/fog-backup/cluster.env
+backrest() { pgbackrest --config=/mnt/fog-backup/pgbackrest.conf "$@"; }
+query() { psql --no-psqlrc --no-align --tuples-only --command "$1"; }
+last=$(query 'SELECT pg_walfile_name(pg_current_wal_lsn())')
+size=$(query "SELECT pg_size_bytes(current_setting('wal_segment_size'))")
+backrest --stanza=fog check
+info=$(backrest --stanza=fog info)
+first=$(echo "$info" | awk '/wal start.stop/ { name = $3 } END { print name }')
+archive=$(backrest repo-ls archive/fog | grep -E '^[0-9]+-[0-9]+$' | sort -t - -k 2n | tail -n 1)
+files=$(backrest repo-ls --recurse "archive/fog/$archive")
+stored=$(echo "$files" | sed -nE 's|.*/([0-9A-F]{24})-[0-9a-f]{40}(\.[a-z0-9]+)?$|\1|p' | sort -u |
+  awk -v first="x$first" -v last="x$last" '"x" $0 >= first && "x" $0 <= last' | wc -l)
+number() { echo $((0x$(echo "$1" | cut -c 9-16) * (0x100000000 / size) + 0x$(echo "$1" | cut -c 17-24))); }
+if [ "${first%????????????????}" = "${last%????????????????}" ]; then
+  [ "$stored" -le $(($(number "$last") - $(number "$first"))) ] || exit 0
+fi
+echo "The archive cannot restore the latest data, because it lacks a backup or WAL since the last one." >&2
+case $info in *"backup/expire running"*) exit 1 ;; *) exit 10 ;; esac
+END
+
 # archive_timeout limits how long a commit can remain unarchived.
 psql --no-psqlrc --quiet --set ON_ERROR_STOP=1 <<END
 ALTER SYSTEM SET archive_mode = on;

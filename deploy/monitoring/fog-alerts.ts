@@ -191,7 +191,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("RecoveryDatabaseArchivingFails"),
-      todo: "Fog still works, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](fog-recovery.md#archive-continuously) responds, and is mounted, writable and not full. If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success.",
+      todo: "Fog still works, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](fog-recovery.md#archive-continuously) responds, and is mounted, writable and not full. If you used the playbook, and the storage was emptied or restored from an older copy, [run the playbook](fog-recovery.md#if-the-storage-is-empty-or-the-record-is-missing). If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success.",
       example: {
         'fog_recovery_db_archiving_failing{instance="a",part="ingest"}': "1x30",
         'fog_recovery_db_archiving_failing{instance="a",part="view"}': "1x30",

@@ -66,6 +66,7 @@ describe.runIf(process.platform === "linux")("backup.cron", () => {
         'shift 3; [ -z "$HANG" ] || exec env PATH="$SYSTEM_PATH" timeout -s KILL 0.1 env PATH="$PATH" "$@"; exec "$@"',
     });
     machine.write("mnt/fog-backup/back-up.sh", '[ -z "$KILL" ] || kill -KILL $PPID; pgbackrest backup');
+    machine.write("mnt/fog-backup/check-archive.sh", '[ -z "$GAP" ] || exit 10; pgbackrest check');
     return machine;
   }
 
@@ -132,6 +133,18 @@ describe.runIf(process.platform === "linux")("backup.cron", () => {
     using machine = createMachine();
     runJobs(machine, schedule, { HANG: "1" });
     expect(sendAlerts(machine)).toHaveLength(1);
+  });
+
+  test("only a gap starts a backup, and raises the alert until one succeeds", () => {
+    using machine = createMachine();
+    expect(runJobs(machine, HOURLY)).not.toContain("pgbackrest backup");
+    expect(runJobs(machine, HOURLY, { FAIL: "1" })).not.toContain("pgbackrest backup");
+    runJobs(machine, HOURLY);
+
+    expect(runJobs(machine, HOURLY, { GAP: "1", FAIL: "1" })).toContain("pgbackrest backup");
+    expect(sendAlerts(machine)).toHaveLength(1);
+    expect(runJobs(machine, HOURLY, { GAP: "1" })).toContain("pgbackrest backup");
+    expect(sendAlerts(machine)).toEqual([]);
   });
 
   test("a failed check raises the alert until a check passes", () => {

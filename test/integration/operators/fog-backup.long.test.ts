@@ -78,3 +78,32 @@ test("a restore preserves surviving files, ignores a rehearsal, and resumes arch
   // A backup fails unless its WAL reaches the archive.
   await cluster.run("sh backup/back-up.sh");
 });
+
+test("the check finds a gap in the archive until a full backup closes it", async () => {
+  await using cluster = await startDebianCluster();
+  const { backUp, restore } = readGuide(cluster);
+  await cluster.run(backUp);
+  const check = () => cluster.run("sh backup/check-archive.sh >/dev/null && echo 0 || echo $?");
+  const replaceStorage = () =>
+    cluster.run("cp -a copy older; mv backup $(mktemp -d -p .); mv -T older backup");
+  await cluster.run("cp -a backup copy");
+  await query(cluster, "CREATE TABLE writes AS SELECT 'after the copy'");
+  expect(await check()).toBe("0");
+
+  await replaceStorage();
+  expect([await check(), await check()]).toEqual(["10", "10"]);
+  await cluster.run("sh backup/back-up.sh");
+  expect(await check()).toBe("0");
+
+  await cluster.crash();
+  await cluster.run("rm -r lib/main");
+  await cluster.run(restore);
+  expect(await query(cluster, "TABLE writes")).toBe("after the copy");
+  // The restored database is on a new timeline.
+  expect(await check()).toBe("10");
+  await cluster.run("sh backup/back-up.sh");
+  expect(await check()).toBe("0");
+
+  await cluster.run("rm $(find backup/repository/archive -name '0*.zst' | sort | tail -n 1)");
+  expect(await check()).toBe("10");
+});

@@ -192,7 +192,7 @@ const DECLARATIONS = {
     severity: "warning",
     what: "WAL archiving is failing, so new data in the recovery database is not backed up",
     advice:
-      "read the archive command's error in PostgreSQL's log, and check that the backup storage responds, and is mounted, writable and not full",
+      "read the archive command's error in PostgreSQL's log, and check that the backup storage responds, and is mounted, writable and not full; if the storage of a Fog from the playbook was emptied or restored from an older copy, run the playbook",
     sharedSubject: "database",
     isFogAlert: true,
   },
