@@ -16,12 +16,19 @@
 - name: Restore the database from its archive
   when: fog_restores_database
   block:
-    # A host that read the lost database would not load the rescanned blocks.
-    - name: Stop the surviving host
+    # A host that read the lost database would not load the rescanned blocks, so it must restart before it reads the restored one.
+    # While it has the lost machine's address, it cannot, and keeps serving balances and its last report. The new address restarts it.
+    - name: Check whether the surviving host uses the lost machine
+      ansible.builtin.command:
+        argv: [grep, -qE, "^database *=.*@{{ fog_other_address | regex_escape }}:[0-9]+/", "{{ fog_host_directory }}/fog.toml"]
+      register: fog_lost_address
+      changed_when: false
+      failed_when: false
+    - name: Stop a surviving host that could reach the restored database
       ansible.builtin.systemd: { name: mobilecoin-fog, state: stopped }
       delegate_to: "{{ item }}"
       loop: "{{ fog_machines }}"
-      when: hostvars[item].fog_machine.has_host and not fog_machine.has_database
+      when: hostvars[item].fog_machine.has_host and not fog_machine.has_database and not (fog_is_alone and fog_lost_address.rc == 0)
     - name: Restore the database, which can take minutes and logs to /var/log/postgresql
       ansible.builtin.command: >-
         {{ fog_if_changed }} restore-database 'sh deploy/fog/restore-database.sh --other-is-off' /var/lib/postgresql/15/main/PG_VERSION

@@ -102,4 +102,12 @@ describe.runIf(hasAnsible && process.platform === "linux")("the playbook", () =>
     expect(ok, output).toBe(true);
     expect(existsSync(tasks.locate("restarted"))).toBe(isRestarted);
   });
+
+  test("applies a host's changes after a restore, without waiting for its status", async () => {
+    using tasks = new PlaybookTasks();
+    const variables = { fog_procedure: "failover" };
+    const { ok, output } = await runWith(tasks, "restart-broken-host.yaml", ["no status"], [], variables);
+    expect(ok, output).toBe(true);
+    expect(existsSync(tasks.locate("restarted"))).toBe(true);
+  });
 });
