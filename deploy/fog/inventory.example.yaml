@@ -1,5 +1,5 @@
 # The settings of one Fog, for playbook.yaml. See docs/operators/fog-go-live.md.
-# The webhook's URL is usually a secret, so keep your copy private. File paths are absolute, and on this computer.
+# The URLs of the database and the webhook contain secrets, so keep your copy private. File paths are absolute, and on this computer.
 all:
   hosts:
     # ansible_host is the address for SSH. The machines reach each other at their private IPv4 addresses.
@@ -20,6 +20,13 @@ all:
     fog_network: mainnet
     # The URL of your provider's PCCS, which caches Intel's SGX certificates, such as https://pccs.example.com/.
     fog_pccs_url:
+    # Recommended for production: the URL of an empty database in a highly available PostgreSQL, with all of its servers.
+    # Without it, the playbook installs a database on the first machine, and you must act if that machine fails.
+    # fog_database_url: postgres://fog:PASSWORD@db1.internal,db2.internal,db3.internal/fog?sslmode=verify-full&connect_timeout=2
+    # The CA that issued the servers' certificates, unless Debian trusts it.
+    # fog_database_ca: /home/operator/database-ca.pem
+    # true if the database shows no synchronous standby, but its provider guarantees that a failover keeps every acknowledged commit.
+    # fog_provider_guarantees_commits: false
     # The directory at which both machines have mounted storage from another site.
     fog_backup_storage: /mnt/fog-backup
     # The URL to which Alertmanager posts each alert, such as https://pager.example.com/hook.

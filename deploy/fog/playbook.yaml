@@ -6,6 +6,8 @@
 #                                                                            continues on that machine, without the other
 #   ansible-playbook -i inventory.yaml playbook.yaml -e fog_rebuild=true -e fog_old_machines_are_off=true
 #                                                                            restores the database on a blank machine
+#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_move_database=true
+#                                                                            moves the built-in database to fog_database_url
 #
 # Any run can be interrupted and repeated. With --check, it only checks the preconditions.
 - name: Choose the machines
@@ -34,6 +36,8 @@
   tasks:
     - name: Check the preconditions
       ansible.builtin.import_tasks: playbook/check-preconditions.yaml
+    - name: Check an external database
+      ansible.builtin.import_tasks: playbook/check-database.yaml
     - name: Choose the procedure
       ansible.builtin.import_tasks: playbook/choose-procedure.yaml
     - name: Check the destinations for the keys
@@ -61,6 +65,10 @@
       ansible.builtin.import_tasks: playbook/install-software.yaml
     - name: Prepare the machine to run the database
       ansible.builtin.import_tasks: playbook/set-up-primary.yaml
+      when: not fog_has_external_database
+    # The domain can lead to either machine, so both must forward Let's Encrypt's challenges before one requests a certificate.
+    - name: Set up the load balancer
+      ansible.builtin.import_tasks: playbook/set-up-balancer.yaml
 
 - name: Set up one machine at a time
   hosts: fog_database_hosts:fog_hosts
@@ -82,10 +90,14 @@
       when: fog_procedure == "rebuild" and fog_machine.has_backup
     - name: Set up the database
       ansible.builtin.import_tasks: playbook/set-up-database.yaml
-      when: inventory_hostname == fog_database_machine
-    - name: Use the database
+      when: inventory_hostname == fog_database_machine and not fog_has_external_database
+    - name: Use the built-in database
       ansible.builtin.import_tasks: playbook/use-database.yaml
-    - name: Set up the load balancer and TLS
+      when: not fog_has_external_database
+    - name: Use the external database
+      ansible.builtin.import_tasks: playbook/use-external-database.yaml
+      when: fog_has_external_database
+    - name: Set up TLS
       ansible.builtin.import_tasks: playbook/set-up-tls.yaml
     - name: Start the host
       ansible.builtin.import_tasks: playbook/start-host.yaml

@@ -3,4 +3,5 @@
 synchronous_mode: true
 synchronous_mode_strict: false
 # Drops a dead member's slot as soon as the member expires. This is safe only together with synchronous_mode.
+# Patroni 3, which Debian 12 has, ignores this setting, and always drops the slot at that time.
 member_slots_ttl: 0

@@ -31,6 +31,19 @@
     - setting: fog_backup_storage
       holds: "{{ fog_backup_storage | default('') | string is match('/.') }}"
       problem: Set fog_backup_storage to the directory at which the backup storage is mounted.
+    - setting: fog_database_url
+      holds: >-
+        {{ fog_database_url is string if fog_has_external_database
+           else not (fog_database_ca is defined or fog_provider_guarantees_commits is defined or fog_wants_move) }}
+      problem: Set fog_database_url to the URL of your PostgreSQL. To use the built-in database, remove it and its related settings.
+    - setting: fog_database_ca
+      holds: >-
+        {{ fog_database_ca is not defined or (fog_database_ca | string is abs and fog_database_ca is file
+           and "sslrootcert=" not in fog_database_url | default("") | string) }}
+      problem: If you set fog_database_ca, it must be the absolute path of a file on this computer, and the URL must have no sslrootcert.
+    - setting: fog_provider_guarantees_commits
+      holds: "{{ fog_provider_guarantees_commits | default(false) is boolean }}"
+      problem: If you set fog_provider_guarantees_commits, it must be true or false.
     - setting: fog_alert_webhook
       holds: "{{ fog_alert_webhook | default('') | string is match('https?://[^ ]+$') }}"
       problem: Set fog_alert_webhook to the URL that should receive alerts.
@@ -102,7 +115,7 @@
       problem: Each machine needs its own private address, and this one must have {{ fog_private_address }}.
     - subject: domain
       holds: "{{ fog_machine.resolves_domain }}"
-      problem: "{{ fog_domain }} does not resolve on this machine. Point it at the first machine's public address."
+      problem: "{{ fog_domain }} does not resolve on this machine. Point it at the machines' public addresses, or at their balancer."
     - subject: backup storage
       holds: "{{ fog_machine.is_mounted }}"
       problem: Nothing is mounted at {{ fog_backup_storage }}, so backups would stay on this machine. Mount the storage.

@@ -23,7 +23,7 @@
     # Each ingress key has its own .enclave file. Its state file also changes at every failover.
     inputs: >-
       /etc/mobilecoin/tls {{ fog_host_directory }}/keys/*.enclave {{ fog_host_directory }}/certificates/*.pem
-      {{ fog_host_directory }}/wallets.json {{ fog_host_directory }}/client-secret
+      {{ fog_host_directory }}/wallets.json {{ fog_host_directory }}/client-secret {{ fog_database_ca_file }}
   register: fog_step
   changed_when: fog_step.stdout != "unchanged"
 

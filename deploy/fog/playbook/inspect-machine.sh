@@ -27,6 +27,11 @@ has_node() {
 read_backup() { [ ! -f "$backup" ] || tar --extract --to-stdout --file "$backup" "./$1" 2>/dev/null || true; }
 read_config() { if [ -f $host/fog.toml ]; then cat $host/fog.toml; else read_backup fog.toml; fi; }
 read_setting() { read_config | sed -n "s/^ *$1 *= *[\"']\([^\"']*\).*/\1/p" | tr -d '\n'; }
+# The built-in database's URL has the form that use-database.sh expects.
+uses_external_database() {
+  read_setting database |
+    grep -vxE 'postgres://fog:[[:alnum:]_]+@[0-9.]+:[0-9]+/fog[?]sslmode=verify-(full|ca)&sslrootcert=/etc/mobilecoin/database[.]pem'
+}
 read_installed_enclaves() {
   launcher=$(command -v mobilecoin) || return 0
   cat "$(dirname "$(readlink -f "$launcher")")/../lib/cli/commands/enclave/enclaves.lock.json"
@@ -60,6 +65,7 @@ report has_settings finds /etc/mobilecoin -type f
 report has_host test -f $host/fog.toml
 report has_host_files finds $host -type f
 report has_database has_database
+report is_host_running systemctl is-active mobilecoin-fog
 report is_other_running is_other_running
 report has_record test -s "$storage/primary"
 report has_backup test -f "$backup"
@@ -69,6 +75,8 @@ report has_archive test -e "$storage/repository/backup/fog"
 read_setting url | report_text url
 read_setting peer_address | report_text peer_address
 read_setting pccs_url | report_text pccs_url
+report uses_external_database uses_external_database
+echo "database_checksum: \"$(read_setting database | sha256sum | cut -d ' ' -f 1)\""
 read_config | grep -E '^ *(archives|")' | report_text archives
 report requires_tokens test -n "$(read_setting client_secret_file)"
 read_installed_enclaves | report_text installed_enclaves

@@ -1,6 +1,7 @@
 - name: Read the other host's token and database credentials
   ansible.builtin.slurp: { src: "{{ item }}" }
-  loop: ["{{ fog_host_directory }}/token", /etc/mobilecoin/database.url, /etc/mobilecoin/database.pem]
+  loop: >-
+    {{ [fog_host_directory ~ "/token"] + ([] if fog_has_external_database else ["/etc/mobilecoin/database.url", "/etc/mobilecoin/database.pem"]) }}
   delegate_to: "{{ fog_database_machine }}"
   register: fog_credentials
   no_log: true

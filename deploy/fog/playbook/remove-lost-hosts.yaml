@@ -8,12 +8,13 @@
   register: fog_registry
   changed_when: false
   failed_when: fog_registry.rc != 0 and "does not exist" not in fog_registry.stderr
+  when: not fog_has_external_database
 
 # A lost host counts as running for 15 seconds. One that an operator has added keeps running, and stays.
 - name: Unregister the hosts that are neither in this run nor running
   ansible.builtin.command: "{{ fog_command }} remove-host {{ item | quote }}"
   loop: >-
-    {{ fog_registry.stdout_lines | default([])
+    {{ fog_database.hosts | default(fog_registry.stdout_lines) | default([])
        | difference(fog_machines | map("extract", hostvars, "fog_private_address") | map("regex_replace", "$", ":8090") | list) }}
   register: fog_removal
   changed_when: fog_removal.rc == 0

@@ -8,16 +8,20 @@ fog_known_settings:
   - fog_backup_storage
   - fog_continue_on
   - fog_create
+  - fog_database_ca
+  - fog_database_url
   - fog_development_root
   - fog_domain
   - fog_heartbeat_webhook
   - fog_install_node
   - fog_key_destinations
+  - fog_move_database
   - fog_network
   - fog_old_machines_are_off
   - fog_package
   - fog_pccs_url
   - fog_private_address
+  - fog_provider_guarantees_commits
   - fog_rebuild
   - fog_require_tokens
   - fog_tls_ca
@@ -32,6 +36,7 @@ fog_package_copy: "{{ fog_state_directory }}/package.tgz"
 fog_settings_file: "{{ fog_state_directory }}/fog.env"
 fog_claim_file: /etc/mobilecoin/primary/claim
 fog_ca_file: /usr/local/share/ca-certificates/fog.crt
+fog_database_ca_file: /etc/mobilecoin/database-ca.pem
 fog_root_key: "{{ fog_host_directory }}/certificates/root.key"
 fog_signing_key: /root/.config/gramine/enclave-key.pem
 
@@ -39,12 +44,23 @@ fog_uses_sgx: "{{ fog_development_root is not defined }}"
 fog_has_preset: "{{ fog_network in ['mainnet', 'testnet'] }}"
 fog_wants_creation: "{{ fog_create | default(false) | bool }}"
 fog_wants_rebuild: "{{ fog_rebuild | default(false) | bool }}"
+fog_wants_move: "{{ fog_move_database | default(false) | bool }}"
 fog_has_confirmation: "{{ fog_old_machines_are_off | default(false) | bool }}"
 fog_is_alone: "{{ fog_continue_on is defined }}"
 # The names of this run's machines. Either one can have the database, and choose-procedure.yaml sets fog_database_machine.
+# With an external database, that is only the machine that a run handles first.
 fog_machines: "{{ [fog_continue_on] if fog_is_alone else ['first', 'second'] }}"
 fog_other_address: "{{ hostvars['second' if inventory_hostname == 'first' else 'first'].fog_private_address }}"
-fog_restores_database: "{{ fog_procedure in ['rebuild', 'failover'] }}"
+fog_has_external_database: "{{ fog_database_url is defined }}"
+fog_restores_database: "{{ fog_procedure in ['rebuild', 'failover'] and not fog_has_external_database }}"
+# A move copies nothing if the built-in database is already retired, or if the operator has pointed every host at another one.
+fog_copies_database: >-
+  {{ fog_procedure == "move" and fog_machine.has_database and fog_machines | map("extract", hostvars, "fog_machine")
+     | selectattr("has_host") | rejectattr("uses_external_database") | list != [] }}
+fog_complete_database_url: >-
+  {{ fog_database_url ~ ("" if "?" in fog_database_url else "?")
+     ~ ("" if "target_session_attrs=" in fog_database_url else "&target_session_attrs=read-write")
+     ~ ("" if "sslrootcert=" in fog_database_url else "&sslrootcert=" ~ (fog_database_ca_file if fog_database_ca is defined else "system")) }}
 
 # The number of outputs for which new enclaves are signed, and the enclave memory that they need.
 fog_signed_outputs: 12582912

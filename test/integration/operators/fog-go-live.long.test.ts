@@ -16,6 +16,7 @@ const SETTINGS: Readonly<Record<string, string>> = {
   FIRST: "127.0.0.1",
   SECOND: "127.0.0.2",
   ADDRESS: "127.0.0.1",
+  OTHER: "127.0.0.2",
 };
 
 const read = (name: string) => readFileSync(join(DEPLOY, "fog", name), "utf8");
@@ -69,7 +70,7 @@ test.skipIf(!hasDebianBackupTools())("the database accepts Fog only with TLS and
 
 test.skipIf(!isInstalled("haproxy"))("HAProxy relays only metrics and Certbot's challenges", async () => {
   using directory = mkdtempDisposableSync(join(tmpdir(), "fog-go-live-"));
-  const documented = [443, 8443, 80, 8402, 8801, 8800];
+  const documented = [443, 8443, 80, 8402, 8404, 8801, 8800];
   const ports = await freePorts(documented.length);
   const findPort = (port: number) => ports[documented.indexOf(port)] ?? 0;
   const config = render("haproxy.cfg")

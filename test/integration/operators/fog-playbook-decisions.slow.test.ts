@@ -1,6 +1,7 @@
 /** Runs the playbook's checks with Ansible, on invented descriptions of the two machines. No machine is contacted. */
 
 import { execFile } from "node:child_process";
+import { createHash } from "node:crypto";
 import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -33,7 +34,10 @@ const BLANK = {
   has_any_backup: false,
   has_archive: false,
   has_record: false,
+  is_host_running: false,
   is_other_running: false,
+  uses_external_database: false,
+  database_checksum: "",
   requires_tokens: false,
   url: "",
   archives: encode('archives = ["https://archive.test/", "https://mirror.test/"]\n'),
@@ -231,4 +235,83 @@ test.for<[string, Machine, Machine, object, string]>([
 ])("refuses %s", async ([, first, second, variables, problem], { skip }) => {
   skip(!hasAnsible, "needs Ansible");
   expect(await decide(first, second, variables)).toContain(problem);
+});
+
+const DATABASE_URL =
+  "postgres://fog:a@db/fog?sslmode=verify-full&target_session_attrs=read-write&sslrootcert=system";
+const useDatabase = (contents: object, variables: object = {}) => ({
+  fog_database_url: DATABASE_URL,
+  fog_database: { is_empty: false, has_keys: true, running_hosts: [], ...contents },
+  ...variables,
+});
+const EMPTY = { is_empty: true, has_keys: false };
+const MOVE = { fog_move_database: "true" };
+const EXTERNAL_BACKUP: Machine = {
+  ...STORAGE,
+  has_archive: false,
+  has_record: false,
+  uses_external_database: true,
+};
+const EXTERNAL: Machine = {
+  ...HOST,
+  ...EXTERNAL_BACKUP,
+  is_host_running: true,
+  database_checksum: createHash("sha256").update(DATABASE_URL).digest("hex"),
+};
+const OTHER_URL: Machine = { ...EXTERNAL, database_checksum: "other" };
+const STOPPED: Machine = { ...OTHER_URL, is_host_running: false };
+const LIVE = { running_hosts: ["127.0.0.11:8090"] };
+
+test.for<[string, Machine, Machine, object, string]>([
+  ["creates a Fog", {}, {}, useDatabase(EMPTY, CREATE), "create on first"],
+  ["continues a creation", { unfinished: "create" }, {}, useDatabase({}), "create on first"],
+  ["joins a blank first machine", EXTERNAL_BACKUP, EXTERNAL, useDatabase({}), "update on second"],
+  ["runs on one machine", {}, EXTERNAL, useDatabase({}, { fog_continue_on: "second" }), "update on second"],
+  [
+    "rebuilds without an archive",
+    EXTERNAL_BACKUP,
+    {},
+    useDatabase({}, { fog_rebuild: "true" }),
+    "rebuild on first",
+  ],
+  ["changes the URL of the same database", OTHER_URL, OTHER_URL, useDatabase(LIVE), "update on first"],
+  ["changes the URL of stopped hosts", STOPPED, STOPPED, useDatabase({}), "update on first"],
+  ["moves the database", HOST, FIRST, useDatabase(EMPTY, MOVE), "move on second"],
+  ["continues a move", { ...EXTERNAL, unfinished: "move" }, OTHER_URL, useDatabase({}), "move on first"],
+  [
+    "adopts an operator's move",
+    { ...OTHER_URL, has_database: true },
+    OTHER_URL,
+    useDatabase(LIVE, MOVE),
+    "move on first",
+  ],
+  ["refuses to create a Fog next to tables", {}, {}, useDatabase({}, CREATE), "needs an empty one"],
+  ["refuses to move onto tables", FIRST, EXTERNAL, useDatabase({}, MOVE), "needs an empty one"],
+  [
+    "refuses to leave the built-in database behind",
+    FIRST,
+    HOST,
+    useDatabase({}),
+    "has the built-in database",
+  ],
+  ["refuses a second move", EXTERNAL, EXTERNAL, useDatabase({}, MOVE), "remove fog_move_database"],
+  ["refuses a database without a Fog", EXTERNAL, EXTERNAL, useDatabase(EMPTY), "has no Fog"],
+  ["refuses a copy while a host runs", STOPPED, OTHER_URL, useDatabase({}), "do not write to that database"],
+  [
+    "refuses an inventory without it",
+    { ...EXTERNAL, has_database: true },
+    EXTERNAL,
+    {},
+    "Set fog_database_url",
+  ],
+  [
+    "refuses to restore the outdated archive",
+    { ...EXTERNAL_BACKUP, has_archive: true },
+    {},
+    REBUILD,
+    "Set fog_database_url",
+  ],
+])("with an external database, %s", async ([, first, second, variables, result], { skip }) => {
+  skip(!hasAnsible, "needs Ansible");
+  expect(await decide(first, second, variables)).toContain(result);
 });

@@ -285,18 +285,31 @@ describe.runIf(process.platform === "linux")("fog-primary", () => {
 });
 
 test.runIf(process.platform === "linux")(
-  "use-database.sh changes only the database's address and its name check",
+  "use-database.sh changes only the address and the name check, and only in the built-in database's URL",
   () => {
     using machine = new ScriptedMachine({});
     const file = "var/lib/mobilecoin-fog/fog.toml";
     const format = (address: string, mode: string) =>
-      `archives = ["http://a@10.0.0.11:80/"]\ndatabase = "postgres://fog:ab@${address}:5432/fog?sslmode=${mode}"\n`;
+      `archives = ["http://a@10.0.0.11:80/"]\ndatabase = "postgres://fog:ab@${address}:5432/fog?sslmode=${mode}&sslrootcert=/etc/mobilecoin/database.pem"\n`;
     const use = (address: string) => machine.run(["deploy/fog/use-database.sh", address]).stdout;
     machine.write(file, format("10.0.0.11", "verify-full"));
     expect(use("10.0.0.11")).toBe("unchanged\n");
     for (const address of ["10.0.0.1", "10.0.0.11"]) {
       use(address);
       expect(machine.read(file)).toBe(format(address, "verify-ca"));
+    }
+
+    for (const [own, other] of [
+      [":5432", ":5432,10.0.0.22:5432"],
+      ["10.0.0.21", "db.internal"],
+      ["database.pem", "ca.pem"],
+      ["database.pem", "database.pem&target_session_attrs=read-write"],
+      ["/fog?", "/recovery?"],
+    ] as const) {
+      const config = format("10.0.0.21", "verify-full").replace(own, other);
+      machine.write(file, `${config}# ${format("10.0.0.21", "verify-full").split("\n")[1]}\n`);
+      expect(use("10.0.0.11")).toBe("unchanged\n");
+      expect(machine.read(file)).toContain(config);
     }
   },
 );

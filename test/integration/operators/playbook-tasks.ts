@@ -64,6 +64,7 @@ export class PlaybookTasks implements Disposable {
       HOME: this.root,
       LC_ALL: "C.UTF-8",
       ANSIBLE_ACTION_PLUGINS: join(FOG_DEPLOY, "action_plugins"),
+      ANSIBLE_LIBRARY: join(FOG_DEPLOY, "library"),
       ANSIBLE_REMOTE_TMP: this.locate("remote"),
       PYTHONDONTWRITEBYTECODE: "1",
     };

@@ -16,6 +16,7 @@ export async function startLoadBalancer(
   if (documented === undefined) throw new Error(`${CONFIGURATION} has no section for Fog`);
   const section = documented
     .replace(/bind .*/, `bind 127.0.0.1:${port}`)
+    .replace(" peers machines", "")
     .replace(/ca-file \S+ verifyhost \S+/, `ca-file ${CERTIFICATE_FILE} verifyhost localhost`)
     .replace(/\$\{FIRST\}:\d+/g, `127.0.0.1:${first.ports.listen}`)
     .replace(/\$\{SECOND\}:\d+/g, `127.0.0.1:${second.ports.listen}`);
