@@ -33,7 +33,7 @@
       problem: Set fog_backup_storage to the directory at which the backup storage is mounted.
     - setting: fog_database_url
       holds: >-
-        {{ fog_database_url is string if fog_has_external_database
+        {{ (fog_database_url is string) if fog_has_external_database
            else not (fog_database_ca is defined or fog_provider_guarantees_commits is defined or fog_wants_move) }}
       problem: Set fog_database_url to the URL of your PostgreSQL. To use the built-in database, remove it and its related settings.
     - setting: fog_database_ca
