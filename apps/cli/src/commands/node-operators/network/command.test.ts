@@ -55,6 +55,29 @@ it("replaces an app's network with one that was shown, edited and signed", async
   await expect(run(...sign, "--expires", "2099-12-31")).rejects.toThrow("is fog_veiw a misspelling of it?");
 });
 
+it("describes a network with its archives and its quorum", async () => {
+  const trusted = join(directory, "trusted.json");
+  writeFileSync(trusted, JSON.stringify({ first: { consensus: { MRENCLAVE: "ab".repeat(32) } } }));
+  const nodes = ["a", "b", "c"].map((name) => `mc://${name}.example/`);
+  const required = ["--name", "Example", "--chain-id", "example", "--trusted-identities", trusted];
+  const describe = async (...flags: string[]) =>
+    parseNetwork((await run("describe", ...required, "--node", ...nodes, ...flags)).out);
+  const archives = ["https://a.example/blocks/", "https://b.example/blocks/"];
+  const others = ["mc://d.example/", "mc://e.example/"];
+
+  expect(await describe()).not.toHaveProperty("quorum");
+  expect(await describe("--archives", ...archives, "--quorum-threshold", "2")).toMatchObject({
+    archives,
+    quorum: { threshold: 2, nodes },
+  });
+  expect(await describe("--quorum-nodes", ...others, "--quorum-threshold", "2")).toMatchObject({
+    consensus: nodes,
+    quorum: { threshold: 2, nodes: others },
+  });
+  await expect(describe("--quorum-nodes", ...others)).rejects.toThrow("requires --quorum-threshold");
+  await expect(describe("--quorum-threshold", "1")).rejects.toThrow("threshold");
+});
+
 function describeNode(name: string, seed: number, address = `${name}.example:1`): string {
   const key = bytesToHex(ed25519PublicKey(new Uint8Array(32).fill(seed)));
   return `[[nodes]]\nname = "${name}"\npeer_uri = "mcp://${address}/"\npublic_key = "${key}"\narchive = "${name}"\n`;

@@ -3,7 +3,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { CommandContext } from "../../../context/command-context.ts";
 import type { SignNetworkFileOptions } from "../../../files/network-files.ts";
 import { withEnvironment } from "../../../options/environment.ts";
-import { addOverwriteOption, examples } from "../../../options/shared-options.ts";
+import { addOverwriteOption, examples, parseWholeNumber } from "../../../options/shared-options.ts";
 import type { DescribeOptions } from "./describe-network.ts";
 import { addNewNetworkCommands } from "./new-network.ts";
 
@@ -32,6 +32,16 @@ export function addNetworkCommands(program: Command, { terminal }: CommandContex
     .requiredOption("--name <name>", "display name of the network")
     .requiredOption("--chain-id <id>", "chain id that the network's servers use")
     .requiredOption("--node <uri...>", "consensus nodes, such as mc://node1.example")
+    .option("--archives <url...>", "block archives, which wallets need to sync the ledger or verify blocks")
+    .option(
+      "--quorum-threshold <count>",
+      "number of nodes that must agree on a block before a wallet accepts it; more than half (default: the default quorum of the nodes)",
+      parseWholeNumber(1, 1_000),
+    )
+    .option(
+      "--quorum-nodes <uri...>",
+      "nodes that count towards --quorum-threshold (default: those of --node)",
+    )
     .option("--fog-view <uri...>", "Fog view servers, where Fog accounts find their outputs", [])
     .option("--fog-ledger <uri...>", "Fog ledger servers, where Fog accounts check for spent outputs", [])
     .option(

@@ -7,6 +7,9 @@ export interface DescribeOptions {
   readonly name: string;
   readonly chainId: string;
   readonly node: readonly string[];
+  readonly archives?: readonly string[];
+  readonly quorumNodes?: readonly string[];
+  readonly quorumThreshold?: number;
   readonly fogView: readonly string[];
   readonly fogLedger: readonly string[];
   readonly fogReport?: string;
@@ -35,6 +38,8 @@ export async function describeNetwork(terminal: Terminal, options: DescribeOptio
     chainId: options.chainId,
     asOf: new Date().toISOString().slice(0, 10),
     consensus: options.node,
+    ...(options.archives && { archives: options.archives }),
+    ...describeQuorum(options),
     fogView: options.fogView,
     fogLedger: options.fogLedger,
     ...(fogReport === undefined || fogAuthority === undefined
@@ -54,4 +59,14 @@ export async function describeNetwork(terminal: Terminal, options: DescribeOptio
   const text = formatNetwork(network);
   parseNetwork(text, { name: "the network" });
   terminal.out.write(text);
+}
+
+function describeQuorum({ node, quorumNodes, quorumThreshold }: DescribeOptions): Pick<Network, "quorum"> {
+  if (quorumThreshold !== undefined)
+    return { quorum: { threshold: quorumThreshold, nodes: quorumNodes ?? node } };
+  if (quorumNodes === undefined) return {};
+  throw new UserError("--quorum-nodes requires --quorum-threshold", {
+    advice: "pass the number of those nodes that must agree on a block",
+    exitCode: 2,
+  });
 }
