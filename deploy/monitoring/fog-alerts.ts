@@ -138,7 +138,7 @@ export const fogAlerts: AlertGroup = {
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use the recovery database",
       fogHostTodo:
-        "Your users can neither send nor receive payments. [Check the database](fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](fog-recovery.md#promote-a-standby) or restore a backup, [from the archive](fog-recovery.md#restore-from-the-archive) or [without one](fog-recovery.md#restore-without-an-archive).",
+        "Your users see no new payments, and can send or receive them only until [the last report](fog.md#reports-without-the-database) expires. [Check the database](fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](fog-recovery.md#promote-a-standby) or restore a backup, [from the archive](fog-recovery.md#restore-from-the-archive) or [without one](fog-recovery.md#restore-without-an-archive).",
       todo: "The log has the [reason](postgresql.md#troubleshooting). Start PostgreSQL, or [promote a standby](fog-recovery.md#promote-a-standby). Only if every copy is permanently lost, restore a backup, [from the archive](fog-recovery.md#restore-from-the-archive) or [without one](fog-recovery.md#restore-without-an-archive). Your users cannot be paid until the servers reconnect, which is automatic.",
       example: { 'fog_recovery_db_reachable{instance="a"}': "0x30" },
     },

@@ -3,7 +3,11 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
+import { createClient } from "@connectrpc/connect";
 import { formatNetwork, parseNetwork } from "@mobilecoin-ts/sdk";
+import { grpcTransport } from "@mobilecoin-ts/service";
+import { ServiceUri } from "@mobilecoin-ts/wire";
+import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
 import { expect, test } from "vitest";
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
 import { TestChain } from "../../../packages/fog/ingest/src/testing/test-chain.ts";
@@ -16,10 +20,13 @@ import {
   postgresProgram,
   temporaryPostgres,
 } from "../../testkit/postgres/temporary-postgres.ts";
+import { listProcessTree } from "../../testkit/runs/process-tree.ts";
 
 const OLD = "a1".repeat(32);
 const NEW = "b2".repeat(32);
 const UNKNOWN = "c3".repeat(32);
+const DURING_OUTAGE =
+  /Users can be paid +yes.*last report\nUsers can sync +no: users still see their balances/;
 
 /** Returns the process ids of the host that runs in a directory, of one of its parts, and of that part's enclave. */
 function findProcesses(directory: string, part: string) {
@@ -146,9 +153,41 @@ test.skipIf(!hasPostgres())("a host accepts two secrets, and reports each failur
   }
   expect(await readMetrics()).not.toMatch(/^fog_part_restarts\S* [1-9]/m);
 
+  using transport = grpcTransport(new ServiceUri("fogReport", `insecure-fog://127.0.0.1:${listen}`));
+  const fetchReports = async () => (await createClient(ReportAPI, transport).getReports({})).reports;
+  const reports = await fetchReports();
+  expect(reports).toHaveLength(1);
+  // The frozen enclaves may have hidden the key from the report part for a moment.
+  await waitForStatus(0);
+
+  const postmaster = Number.parseInt(
+    readFileSync(join(postgres.socketDirectory, "data/postmaster.pid"), "utf8"),
+    10,
+  );
+  process.kill(postmaster, "SIGSTOP");
+  const frozen = listProcessTree(postmaster);
+  try {
+    for (const pid of frozen) process.kill(pid, "SIGSTOP");
+    expect(await fetchReports()).toEqual(reports);
+    await expect.poll(async () => (await readStatus()).out, { timeout: 120_000 }).toMatch(DURING_OUTAGE);
+    expect(await fetchReports()).toEqual(reports);
+  } finally {
+    for (const pid of frozen.reverse()) process.kill(pid, "SIGCONT");
+  }
+
   postgres.stop();
+  expect(await fetchReports()).toEqual(reports);
   await expect.poll(() => request("/health/users"), { interval: 1_000, timeout: 120_000 }).toBe(503);
   expect(await request("/health")).toBe(200);
+  expect(await readStatus()).toMatchObject({ status: 3, out: expect.stringMatching(DURING_OUTAGE) });
+  expect(await readMetrics()).toMatch(/^fog_recovery_db_reachable\S*part="report"\S* 0$/m);
+
+  // A restarted ingest part cannot open its keys without the database.
+  if (process.platform === "linux") {
+    process.kill(findProcesses(options.dir, "ingest").owner, "SIGKILL");
+    await expect.poll(() => fetchReports().catch(String)).toContain("Database Error");
+    expect((await readStatus()).out).toMatch(/Users can be paid +no/);
+  }
   postgres.start();
   await expect.poll(() => request("/health/users"), { interval: 1_000 }).toBe(200);
 });

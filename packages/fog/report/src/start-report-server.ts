@@ -14,6 +14,7 @@ import {
   startServer,
 } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
+import { CachedReports, type CanServeCached } from "./cached-reports.ts";
 import { CurrentSigner, type SigningFiles } from "./current-signer.ts";
 import { addReportService } from "./report-service.ts";
 
@@ -24,6 +25,11 @@ export interface ReportServerOptions {
   readonly listen: ServiceUri;
   /** The health status is NOT_SERVING until the reports have been read, and while the database is unreachable. */
   readonly database: Pick<RecoveryDatabase, "reports"> & Partial<Pick<RecoveryDatabase, "isReachable">>;
+  /**
+   * Selects the reports of the last successful read that are served while the database is unreachable or hangs. By
+   * default, none is, because its key may have been lost since. Accept only a key that this machine holds.
+   */
+  readonly canServeCached?: CanServeCached;
   /** A fixed signer, or files that are reloaded when they change. The status is NOT_SERVING if the chain has expired. */
   readonly signer: ReportSigner | SigningFiles;
   readonly logger: Logger;
@@ -41,6 +47,7 @@ export interface ReportServerOptions {
 export async function startReportServer(options: ReportServerOptions): Promise<RunningServer> {
   const { listen, database, signer, logger, chainId, cors, metrics = new MetricsRegistry() } = options;
   const checks = requestChecks(chainId === undefined ? {} : { chainId });
+  const source = options.canServeCached ? new CachedReports(database, options.canServeCached) : database;
   using starting = new DisposableStack();
   const current = starting.use(new CurrentSigner(signer, logger));
   let hasReports = false;
@@ -52,7 +59,7 @@ export async function startReportServer(options: ReportServerOptions): Promise<R
     ...(cors === undefined ? {} : { cors }),
     routes: (router) => {
       addReportService(router, {
-        database,
+        database: source,
         get signer() {
           return current.signer;
         },
@@ -76,7 +83,7 @@ export async function startReportServer(options: ReportServerOptions): Promise<R
     async (signal) => {
       current.checkExpired();
       try {
-        const reports = await abortable(database.reports(), signal);
+        const reports = await abortable(source.reports(), signal);
         servedExpiry.set(Math.max(0, ...reports.map(({ publicKeyExpiry }) => Number(publicKeyExpiry))));
         hasReports = true;
       } catch (error) {

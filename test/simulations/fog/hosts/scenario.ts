@@ -130,11 +130,18 @@ async function partition(deployment: Deployment, host: FogHost, link: keyof FogH
 }
 
 /** The outage starts and ends at a different time for each host. */
-async function partitionBoth({ site, hosts }: Deployment): Promise<void> {
+async function partitionBoth(deployment: Deployment): Promise<void> {
+  const { site, hosts } = deployment;
   const expectInService = async (seconds: number) => {
     for (let i = 0; i < seconds; i++) {
-      for (const host of hosts)
+      for (const host of hosts) {
         site.expect(`/health on host ${host.name} in a shared outage`, await host.checkHealth(), 200);
+        site.expect(
+          `host ${host.name} serves a report in a shared outage`,
+          await offerReport(deployment, host),
+          true,
+        );
+      }
       await site.pause(1_000);
     }
   };
@@ -165,11 +172,18 @@ async function killPart({ site, hosts: [host], network }: Deployment): Promise<v
   site.expect("other processes that exited with the view part", others.length, 0);
 }
 
-async function killEverything({ site, hosts }: Deployment): Promise<void> {
+async function killEverything(deployment: Deployment): Promise<void> {
+  const { site, hosts } = deployment;
   await Promise.all([...hosts.map((host) => host.kill()), site.postgres.kill()]);
   // After a power failure, the hosts may start before the database.
   for (const host of hosts) host.start();
   for (const host of hosts) await host.waitForLog(/database/);
+  for (const host of hosts)
+    site.expect(
+      `host ${host.name} serves a report after a restart without the database`,
+      await offerReport(deployment, host),
+      false,
+    );
   await site.postgres.recover();
   for (const host of hosts) await host.waitUntilReady();
 }
@@ -191,9 +205,41 @@ async function rotate(deployment: Deployment): Promise<void> {
   );
 }
 
-async function restore({ site, hosts, network }: Deployment): Promise<void> {
+/** Senders pay with the last report until it expires. The dump has neither that report nor its key. */
+async function loseDatabase(deployment: Deployment): Promise<void> {
+  const { site, hosts } = deployment;
+  await site.postgres.kill();
+  for (const host of hosts)
+    site.expect(
+      `host ${host.name} serves a report without the database`,
+      await offerReport(deployment, host),
+      true,
+    );
+  const status = await hosts[0].complete("status", PROBLEMS_FOUND);
+  site.expect("fog status shows that users can be paid", /Users can be paid +yes/.test(status), true);
+  site.expect(
+    "fog status shows that users see their balances",
+    status.includes("still see their balances"),
+    true,
+  );
+
+  while (site.chain.blockCount < site.chain.latestExpiry) {
+    site.chain.addBlock();
+    await site.pause(FAST_BLOCK_INTERVAL_MS);
+  }
+  for (const host of hosts)
+    await site.waitFor(
+      `host ${host.name} to withhold its expired report`,
+      async () => !(await offerReport(deployment, host)),
+    );
+}
+
+async function restore(deployment: Deployment): Promise<void> {
+  const { site, hosts, network } = deployment;
+  await loseDatabase(deployment);
   await site.users.disconnect();
   await Promise.all(hosts.map((host) => host.kill()));
+  await site.postgres.recover();
   await site.restoreDatabase();
   site.expect("ingress keys in the dump", (await readKeys(site)).length, 1);
 
@@ -203,6 +249,18 @@ async function restore({ site, hosts, network }: Deployment): Promise<void> {
   await hosts[0].complete("restore");
   await site.checkUsers();
   for (const host of hosts) await waitUntilHealthy(site, host);
+}
+
+/** Returns whether a host serves a report. Senders then pay with it until it expires, so Fog must find those payments. */
+function offerReport({ site: { chain }, network }: Deployment, host: FogHost): Promise<boolean> {
+  return fetchKey(network, chain.accounts[0]!, host.ports.listen).then(
+    (report) => {
+      chain.learnReport(report);
+      return true;
+    },
+    // The caller decides whether the host must serve one.
+    () => false,
+  );
 }
 
 async function startHosts(hosts: readonly FogHost[]): Promise<void> {

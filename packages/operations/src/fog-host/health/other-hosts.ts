@@ -30,9 +30,14 @@ export class OtherHosts {
     this.#addresses = hosts.map(({ address }) => address).filter((address) => address !== this.#ownAddress);
   }
 
+  /** Returns the metrics on a host's private port, or undefined if it sends none in time. */
+  fetchMetrics(address: string): Promise<string | undefined> {
+    return fetchHostMetrics(address, this.#registry.password);
+  }
+
   /** Returns a host's current report, or undefined if it sends none in time. */
   async fetchReport(address: string): Promise<HealthReport | undefined> {
-    return parseReport(await fetchHostMetrics(address, this.#registry.password));
+    return parseReport(await this.fetchMetrics(address));
   }
 
   /** Returns whether another host reports now that it is fit. A silent host does not delay a positive result. */

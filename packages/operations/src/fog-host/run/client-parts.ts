@@ -1,9 +1,14 @@
 /** The parts behind the public port. */
 
 import type { ShardServer } from "@mobilecoin-ts/fog-shards";
+import type { RecoveryDatabase, StoredReport } from "@mobilecoin-ts/recovery";
+import { replaceWildcard } from "../../chain/wildcard-host.ts";
 import { enclaveSite } from "../../enclaves/enclave-site.ts";
+import { OtherHosts } from "../health/other-hosts.ts";
+import { HostRegistry } from "../keys/host-registry.ts";
 import { createClientAuthenticator } from "../ports/client-tokens.ts";
 import { startLedger, startReport, startView } from "../servers/client-servers.ts";
+import { HeldKeys, watchHeldKeys } from "../servers/held-keys.ts";
 import { LedgerWritePacer } from "../servers/ledger-write-pacer.ts";
 import { describeLoading } from "./loading-progress.ts";
 import type { PartContext, StartedPart } from "./part-context.ts";
@@ -18,8 +23,26 @@ export async function startReportPart(context: PartContext): Promise<StartedPart
   } = context;
   const database = await openDatabase("read");
   const signer = { chainFile: files.reportChain, keyFile: files.reportKey };
-  const { port } = resources.use(await startReport({ database, signer, chainId: chain.id, logger, metrics }));
+  const outage = await prepareForOutage(context, database);
+  const { port } = resources.use(
+    await startReport({ ...outage, database, signer, chainId: chain.id, logger, metrics }),
+  );
   return { readState: () => ({ isReady: database.isReachable, port }) };
+}
+
+/** Returns the report server's options for a database outage, which a trial's embedded database cannot have. */
+async function prepareForOutage({ settings, resources, logger }: PartContext, database: RecoveryDatabase) {
+  if (settings.database === undefined) return {};
+  const { admin, files, peerAddress } = settings;
+  const { openLedgerBlocks } = await import("@mobilecoin-ts/fog-blocks");
+  const blocks = resources.use(
+    openLedgerBlocks({ ledgerFolder: files.ledger, watcherFolder: files.watcher }),
+  );
+  const others = new OtherHosts(new HostRegistry(database, settings.database.token), peerAddress);
+  const adminAddress = `${replaceWildcard(admin.host)}:${admin.port}`;
+  const keys = new HeldKeys();
+  resources.use(watchHeldKeys(keys, { adminAddress, others, database, logger }));
+  return { canServeCached: async (report: StoredReport) => keys.canServe(report, await blocks.blockCount()) };
 }
 
 export async function startViewPart(context: PartContext): Promise<StartedPart> {

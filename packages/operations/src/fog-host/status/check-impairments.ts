@@ -52,13 +52,48 @@ export function checkImpairments(findings: Findings, host: HostResult): Impaired
 }
 
 /** Returns an answer that accounts for impaired hosts, because a request to the public URL reaches only one host. */
-export function qualifyAnswer(answer: Answer, impaired: readonly ImpairedHost[]): Answer {
+function qualifyAnswer(answer: Answer, impaired: readonly ImpairedHost[]): Answer {
   const host = impaired.find(({ serving }) => serving) ?? impaired.find(({ name }) => name === THIS_HOST);
   if (answer.ok !== true || host === undefined) return answer;
   const cause = `${host.name} ${IMPAIRMENTS[host.impairment].what}`;
   return host.serving
     ? { ok: false, detail: `${cause}, and still receives users` }
     : { ok: null, detail: `${cause}; run mobilecoin fog status on another host` };
+}
+
+/** Returns whether users can be paid. Neither the chain nor the database is needed for the report that a request has verified. */
+export function qualifyPayments(answer: Answer, impaired: readonly ImpairedHost[]): Answer {
+  const qualified = qualifyAnswer(
+    answer,
+    impaired.filter(
+      ({ impairment, serving }) => impairment === "wrongChain" || (impairment === "database" && !serving),
+    ),
+  );
+  const cutOff = listCutOff(impaired);
+  if (qualified.ok !== true || cutOff.length === 0) return qualified;
+  const limit = `without the database, ${cutOff.join(" and ")} can only repeat the last report`;
+  return { ok: true, detail: `${qualified.detail}; ${limit}` };
+}
+
+/**
+ * Returns whether users can sync, and what they still see if a host serves them without the database.
+ *
+ * @param hasSynced Whether a new account could sync, even if not to the latest block.
+ */
+export function qualifySync(answer: Answer, hasSynced: boolean, impaired: readonly ImpairedHost[]): Answer {
+  const cutOff = listCutOff(impaired);
+  if (!hasSynced || cutOff.length === 0) return qualifyAnswer(answer, impaired);
+  return {
+    ok: false,
+    detail: `users still see their balances, but no new payments on ${cutOff.join(" and ")}, which cannot use the database; ${answer.detail}`,
+  };
+}
+
+/** Returns the names of the hosts that receive users, but cannot use the database. */
+function listCutOff(impaired: readonly ImpairedHost[]): string[] {
+  return impaired
+    .filter(({ impairment, serving }) => impairment === "database" && serving)
+    .map(({ name }) => name);
 }
 
 /** Returns a finding without any advice to restore if a host is impaired, because that host may still have the key. */

@@ -20,7 +20,7 @@ import type { KeyStatus } from "../keys/key-status.ts";
 import { checkClock } from "./check-clocks.ts";
 import { checkFailover } from "./check-failover.ts";
 import { checkHost, type HostResult, THIS_HOST } from "./check-host.ts";
-import { checkImpairments, postponeRestore, qualifyAnswer } from "./check-impairments.ts";
+import { checkImpairments, postponeRestore, qualifyPayments, qualifySync } from "./check-impairments.ts";
 import { listExpiries, listUsage } from "./check-limits.ts";
 import { checkRootKey } from "./check-root-key.ts";
 import { readReferenceClocks } from "./read-clocks.ts";
@@ -99,17 +99,13 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
   const failover = checkFailover(findings, host, site.database === undefined);
   const isPractice = site.database === undefined || site.url.startsWith("insecure-");
   const notes = checkRootKey(findings, site.files.rootKey, isPractice);
-  const syncAnswer = qualifyAnswer(sync, impaired);
+  const syncAnswer = qualifySync(sync, wallet.observed.account !== undefined, impaired);
   findings.redact((message) => check.secrets?.hide(message) ?? message);
   const status: SiteStatus = {
     ok: findings.isHealthy,
     url: site.url,
     working: host.health !== undefined && isFit(host.health),
-    // Reports come from the database, so a host without new blocks still serves valid ones.
-    payments: qualifyAnswer(
-      payments,
-      impaired.filter(({ impairment }) => impairment !== "chain"),
-    ),
+    payments: qualifyPayments(payments, impaired),
     sync: syncAnswer.ok && !hasNodes ? { ok: null, detail: NO_NODES } : syncAnswer,
     failover,
     rotation: findRotation(host.keyStatus?.keys ?? []),
