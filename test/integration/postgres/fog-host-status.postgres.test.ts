@@ -1,5 +1,6 @@
 /** Runs a Fog host with two token secrets, through frozen enclaves, failing WAL archiving and a database outage. */
 import { execFileSync } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
@@ -87,11 +88,15 @@ test.skipIf(!hasPostgres())("a host accepts two secrets, and reports each failur
   expect(await readMetrics()).toMatch(/^fog_root_key_on_host\S* 0$/m);
   expect((await readStatus()).out).not.toContain("root key");
 
+  const backUp = (name: string) =>
+    mobilecoinHere(["fog", "backup-host", join(parent, name), "--dir", options.dir]);
+  expect(await backUp("intact.tar")).toMatchObject({ status: 0 });
   const sealRoot = readFileSync(files.sealRoot);
   for (const lose of [rmSync, (file: string) => writeFileSync(file, new Uint8Array(32))]) {
     lose(files.sealRoot);
     await waitForStatus(3);
     expect((await readStatus()).out).toContain("cannot read its ingress keys after a restart");
+    expect((await backUp(`${randomUUID()}.tar`)).err).toMatch(/cannot restore this host's ingress keys/);
     writeFileSync(files.sealRoot, sealRoot);
     await waitForStatus(0);
   }

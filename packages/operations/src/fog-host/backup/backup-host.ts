@@ -12,9 +12,10 @@ import type { SiteConfig } from "../config/fog-toml.ts";
 import { listSiteFiles, type SiteFiles } from "../config/site-files.ts";
 import { type Entries, formatArchive, LOCK, parseArchive, readArchive, readConfig } from "./archive.ts";
 import { locateEntry, nameEntry } from "./entry-paths.ts";
-import { findLostKeys, hasIngressKey, lacksSealingKey } from "./lost-keys.ts";
+import { findLostKeys, hasIngressKey } from "./lost-keys.ts";
 import { findOfflineKey } from "./offline-keys.ts";
 import { type HostSnapshot, readHost, resolveLinks } from "./read-host.ts";
+import { requireSealingKey } from "./sealing-key.ts";
 
 const KEPT = ".kept-";
 
@@ -55,11 +56,7 @@ export async function backUpHost(path: string, directory: string, lockFile: stri
           "recover the keys from the earlier backup; see Lost keys in docs/operators/fog-maintenance.md",
       },
     );
-  if (lacksSealingKey(entries, files))
-    throw new UserError(
-      `${files.sealRoot} is missing or damaged, so ${path} cannot restore this host's ingress keys`,
-      { advice: "copy that file from an earlier backup; see Lost keys in docs/operators/fog-maintenance.md" },
-    );
+  await requireSealingKey(entries, files, path);
 
   const count = [...entries.values()].filter(({ bytes }) => bytes).length;
   return [

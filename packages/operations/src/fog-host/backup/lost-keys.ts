@@ -6,7 +6,6 @@
 import { join, posix } from "node:path";
 import { DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { readSealRoot } from "@mobilecoin-ts/enclave/internal";
 import { decodeStateFile } from "@mobilecoin-ts/fog-ingest/internal";
 import { pathExists } from "@mobilecoin-ts/runtime/files";
 import type { SiteFiles } from "../config/site-files.ts";
@@ -48,12 +47,6 @@ export function findLostKeys(earlier: Entries, current: Entries, files: SiteFile
 /** Returns whether the entries include an ingest server's state file or a copy of one. */
 export function hasIngressKey(entries: Entries, files: SiteFiles): boolean {
   return listIngressKeys(entries, nameEntry(files.directory, files.keys)).length > 0;
-}
-
-/** Returns whether a host with simulated enclaves has ingress keys, but no sealing key that could open them. */
-export function lacksSealingKey(entries: Entries, files: SiteFiles): boolean {
-  const isSimulated = entries.has(nameEntry(files.directory, files.attestation));
-  return isSimulated && hasIngressKey(entries, files) && readSealRoot(files.seal) === undefined;
 }
 
 function hasSecret(bytes: Buffer): boolean {
