@@ -11,6 +11,9 @@ The task succeeds with `contents` only after it has read each copy back from its
 import base64
 import hashlib
 import os
+import re
+import shutil
+import subprocess
 import tempfile
 from pathlib import Path
 
@@ -51,7 +54,7 @@ class ActionModule(ActionBase):
 
 
 def check_directories(names):
-    """Returns the two directories. Raises Rejection unless they exist, are separate, and can store private files."""
+    """Returns the two directories. Raises Rejection unless they exist, are on separate drives, and can store private files."""
     if not isinstance(names, list) or len(names) != 2 or not all(isinstance(name, str) and os.path.isabs(name) for name in names):
         raise Rejection("set it to the absolute paths of two directories on this computer, such as two drives, for the root key")
     for name in names:
@@ -70,9 +73,26 @@ def check_directories(names):
                 raise Rejection(f"{names[0]} and {names[1]} are the same directory, or one contains the other. Use two drives")
             if os.stat(probe.name).st_mode & 0o077:
                 raise Rejection(f"other users could read files in {directory}. Format it as ext4, or mount it with umask=077")
-    if first.stat().st_dev == second.stat().st_dev:
-        Display().warning(f"{names[0]} and {names[1]} are on the same drive, so one failure could destroy both copies of the keys.")
+    if first.stat().st_dev == second.stat().st_dev or list_disks(first) & list_disks(second):
+        raise Rejection(f"{names[0]} and {names[1]} are on the same drive, so one failure could destroy both copies. Use two drives")
     return [first, second]
+
+
+def list_disks(directory):
+    """Returns the disks below a directory's partition or volume. The set is empty for a filesystem without a device, such as a share."""
+    device = read_output("df", "-P", str(directory)).partition("\n")[2].partition(" ")[0]
+    if not device.startswith("/dev/"):
+        return set()
+    # macOS has no lsblk, and names each partition after its disk.
+    if match := re.match(r"/dev/(disk\d+)", device):
+        return {match[1]}
+    rows = read_output("lsblk", "--inverse", "--raw", "--noheadings", "--output", "TYPE,KNAME", device).splitlines()
+    return {row.removeprefix("disk ") for row in rows if row.startswith("disk ")}
+
+
+def read_output(*words):
+    """Returns a program's output. It is empty if the program is missing or cannot see the device, as in a container."""
+    return subprocess.run(words, capture_output=True, text=True, check=False).stdout if shutil.which(words[0]) else ""
 
 
 def check_copy(copy, source, checksum):

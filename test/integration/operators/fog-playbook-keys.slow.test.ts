@@ -1,5 +1,14 @@
 /** Runs the tasks that move the keys. Directories stand in for the machine and the drives. */
-import { existsSync, linkSync, mkdirSync, readdirSync, rmSync, statSync, symlinkSync } from "node:fs";
+import {
+  existsSync,
+  linkSync,
+  mkdirSync,
+  mkdtempDisposableSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+} from "node:fs";
 import { describe, expect, test } from "vitest";
 import { hasAnsible, PlaybookTasks } from "./playbook-tasks.ts";
 
@@ -15,9 +24,13 @@ const FILES = {
 };
 
 class Site extends PlaybookTasks {
+  /** The second drive needs another filesystem. */
+  readonly #memory = mkdtempDisposableSync("/dev/shm/fog-drive-");
+
   constructor(hasKeys = true) {
     super();
-    for (const drive of ["a", "b"]) mkdirSync(this.locate(drive));
+    mkdirSync(this.locate("a"));
+    symlinkSync(this.#memory.path, this.locate("b"));
     if (!hasKeys) return;
     this.write(ROOT_KEY, FILES["root.key"]);
     this.write(SIGNING_KEY, FILES["enclave-key.pem"]);
@@ -43,6 +56,25 @@ class Site extends PlaybookTasks {
   listKeys(): string[] {
     return [ROOT_KEY, SIGNING_KEY].filter((key) => existsSync(this.locate(key)));
   }
+
+  /** Makes the drives appear to be on these devices. The disk of `/dev/sda1` is `sda`. */
+  setDevices(a: string, b: string): void {
+    this.write(
+      "bin/df",
+      `#!/bin/sh\necho Filesystem\ncase $2 in */a) echo ${a} 1 ;; *) echo ${b} 1 ;; esac\n`,
+      0o755,
+    );
+    this.write(
+      "bin/lsblk",
+      '#!/bin/sh\nname=$(basename "$6")\necho "part $name"\necho "disk $name" | tr -d 0-9\n',
+      0o755,
+    );
+  }
+
+  override [Symbol.dispose](): void {
+    this.#memory.remove();
+    super[Symbol.dispose]();
+  }
 }
 
 describe.runIf(hasAnsible && process.platform === "linux")("the playbook's keys", () => {
@@ -50,6 +82,7 @@ describe.runIf(hasAnsible && process.platform === "linux")("the playbook's keys"
     using site = new Site();
     site.write("a/root.key", FILES["root.key"], 0o644);
     site.write("b/.root.key.partial", "secret ro");
+    site.setDevices("/dev/sda1", "/dev/sdb1");
     const { ok, output } = await site.runWith([CHECK, MOVE], ["a", "b"], "create", ["-vvvv", "--diff"]);
     expect(ok, output).toBe(true);
     expect([site.readDrive("a"), site.readDrive("b")]).toEqual([FILES, FILES]);
@@ -61,7 +94,6 @@ describe.runIf(hasAnsible && process.platform === "linux")("the playbook's keys"
       expect(output).not.toContain(secret.trim());
       expect(output).not.toContain(btoa(secret));
     }
-    expect(output).toContain("on the same drive");
 
     const repeated = await site.runWith([CHECK, MOVE], ["detached-a", "detached-b"]);
     expect(repeated).toMatchObject({ ok: true, output: expect.stringContaining("changed=0") });
@@ -73,6 +105,14 @@ describe.runIf(hasAnsible && process.platform === "linux")("the playbook's keys"
     ["a detached drive", ["a", "c"], () => {}, "is not a directory"],
     ["two names for a directory", ["a", "c"], (site) => symlinkSync("a", site.locate("c")), "same directory"],
     ["a directory in the other", ["a/c", "a"], (site) => mkdirSync(site.locate("a/c")), "contains the other"],
+    ["one filesystem", ["a", "c"], (site) => mkdirSync(site.locate("c")), "on the same drive"],
+    ["one disk", ["a", "b"], (site) => site.setDevices("/dev/sda1", "/dev/sda2"), "on the same drive"],
+    [
+      "one disk of a Mac",
+      ["a", "b"],
+      (site) => site.setDevices("/dev/disk4s1", "/dev/disk4s2"),
+      "on the same drive",
+    ],
     ["another Fog's key", ["a", "b"], (site) => site.write("b/root.key", "other"), "a different root.key"],
   ])("are not created with %s", async ([, drives, prepare, problem]) => {
     using site = new Site(false);
@@ -100,9 +140,10 @@ describe.runIf(hasAnsible && process.platform === "linux")("the playbook's keys"
     ["a link", (site) => symlinkSync("../a/root.key", site.locate("b/root.key")), "not a separate copy"],
     [
       "a hard link",
-      (site) => linkSync(site.locate(ROOT_KEY), site.locate("b/root.key")),
+      (site) => linkSync(site.locate(ROOT_KEY), site.locate("a/root.key")),
       "not a separate copy",
     ],
+    ["the other's disk", (site) => site.setDevices("/dev/sda1", "/dev/sda2"), "on the same drive"],
     ["no room for a file", (site) => mkdirSync(site.locate("b/.root.key.partial")), "No key was deleted"],
   ])("stay on the machine if a drive has %s", async ([, prepare, problem]) => {
     using site = new Site();

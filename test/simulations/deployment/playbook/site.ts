@@ -41,6 +41,8 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
   const storage = join(handover.directory, "storage");
   const keyDestinations = ["drive-a", "drive-b"].map((name) => join(directory, name));
   for (const path of [directory, storage, ...keyDestinations]) mkdirSync(path);
+  // The playbook rejects two destinations on one drive.
+  for (const path of keyDestinations) execFileSync("mount", ["--types", "tmpfs", "drive", path]);
   execFileSync("tar", ["-xzf", handover.tarball], { cwd: directory });
   const publicKey = configureSsh(directory);
   createCertificates(directory);
