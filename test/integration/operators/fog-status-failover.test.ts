@@ -6,7 +6,7 @@ import { labelHost, THIS_HOST } from "../../../packages/operations/src/fog-host/
 import {
   checkImpairments,
   postponeRestore,
-  qualifyAnswer,
+  qualifySync,
 } from "../../../packages/operations/src/fog-host/status/check-impairments.ts";
 import { parseSamples } from "../../../packages/operations/src/health/samples.ts";
 import { listHostMetrics, listRotatingHostMetrics } from "../../testkit/monitoring/ingest-metrics.ts";
@@ -73,7 +73,7 @@ test.for([
     const impaired = checkImpairments(findings, { findings, state: {}, isServing: true, ...reports });
 
     expect(findings.all).toMatchObject([{ kind: "problem", about: name }]);
-    expect(qualifyAnswer({ ok: true, detail: "" }, impaired).ok).toBe(ok);
+    expect(qualifySync({ ok: true, detail: "" }, true, impaired).ok).toBe(ok);
     const missingKey = {
       kind: "problem",
       about: "",
