@@ -91,7 +91,7 @@ write_archive() {
   read_storage
   compare_records
   may_write ||
-    fail "Nothing was written to the archive: expected \"$claim\" in $storage/primary, got \"$stored\". If the storage was emptied, run the playbook."
+    fail "Nothing was written to the archive: expected \"$claim\" in $storage/primary, got \"$stored\". If the storage was emptied or restored from an older copy, run the playbook."
   # This overrides the unusable path that start-backups.sh configures for writers that skip this check.
   exec pgbackrest --repo1-path=$storage/repository "$@"
 }
