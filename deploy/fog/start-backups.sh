@@ -7,6 +7,10 @@ primary=/usr/local/sbin/fog-primary
 sh "$scripts/require-mount.sh" /mnt/fog-backup
 # The user id of postgres differs between machines, and the storage may be a link.
 chown postgres: /mnt/fog-backup/
+# Storage that was restored from a copy can have the files of the database's previous machine.
+for name in cluster.env pgbackrest.conf back-up.sh check-archive.sh repository; do
+  [ ! -e /mnt/fog-backup/$name ] || chown -R postgres: /mnt/fog-backup/$name
+done
 
 [ ! -x $primary ] || export ARCHIVE_WRITER="$primary pgbackrest"
 runuser -u postgres -- sh "$scripts/configure-backup.sh"
