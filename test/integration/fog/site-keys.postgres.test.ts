@@ -12,10 +12,7 @@ import { FogUser } from "../../../packages/fog/ingest/src/testing/fog-user.ts";
 import { TestCluster } from "../../../packages/fog/ingest/src/testing/test-cluster.ts";
 import { type ControlCommand, sendControl } from "../../../packages/operations/src/fog-host/keys/control.ts";
 import { HostRegistry } from "../../../packages/operations/src/fog-host/keys/host-registry.ts";
-import {
-  checkSealedKeys,
-  startIngestPart,
-} from "../../../packages/operations/src/fog-host/keys/start-ingest-part.ts";
+import { startIngestPart } from "../../../packages/operations/src/fog-host/keys/start-ingest-part.ts";
 import {
   hasPostgres,
   type TemporaryPostgres,
@@ -40,18 +37,14 @@ async function createSite() {
   const cluster = resources.use(await TestCluster.create(database));
   const { ledger } = cluster.chain;
   const registry = new HostRegistry(database, "token");
-  const [previousPort = 0, previousAdminPort = 0, ...ports] = await freePorts(4);
-  const describeHost = (name: "a" | "b", enclaveId = "first") => {
+  const ports = await freePorts(2);
+  const describeHost = (name: "a" | "b") => {
     const directory = cluster.stateFile(name);
     return {
       directory,
       firstStartFile: join(directory, "first-start"),
       controlFile: join(directory, "control.json"),
       address: `127.0.0.1:${ports[name === "a" ? 0 : 1]}`,
-      enclaveId,
-      previousPort,
-      previousAdminPort,
-      describeUpgrade: () => "the steps",
     };
   };
   const first = describeHost("a");
@@ -67,11 +60,34 @@ async function createSite() {
     database,
     registry,
     describeHost,
-    async start(name: "a" | "b", enclaveId = "first") {
-      const host = describeHost(name, enclaveId);
+    async start(name: "a" | "b", enclaveId = "first", view = "view") {
+      const host = describeHost(name);
+      const upgrade = { isFinished: false, isInstalled: true, previousServers: 0 };
       const blocks = ledgerBlocks({ ledger, timestamps: signatureTimestamps(ledger) });
       const part = await startIngestPart({
         ...host,
+        enclaveIds: { ingest: enclaveId, view, ledger: "ledger" },
+        async startPreviousServer({ enclave, stateFile, localNodeId }) {
+          if (!upgrade.isInstalled) throw new Error("it is not installed");
+          const previous = await cluster.start(localNodeId, {
+            stateFile,
+            enclave: cluster.site(name + enclave),
+            automaticFailover: true,
+            pubkeyExpiryWindow: 100n,
+          });
+          upgrade.previousServers++;
+          return {
+            readState: () => ({ isReady: true, port: previous.server.clientUri.port }),
+            readMetrics: async () => "",
+            async [Symbol.asyncDispose]() {
+              await previous[Symbol.asyncDispose]();
+              upgrade.previousServers--;
+            },
+          };
+        },
+        async finishUpgrade() {
+          upgrade.isFinished = true;
+        },
         registry,
         server: { blocks, database, enclave: cluster.site(name + enclaveId), userCapacity: 1024 },
         readNetworkBlockCount: async () => ledger.blockCount(),
@@ -83,6 +99,13 @@ async function createSite() {
       resources.use(part);
       return {
         part,
+        upgrade,
+        rotateIfOutdated: () =>
+          sendControl(
+            host.controlFile,
+            { name: "rotate", ifOutdated: true },
+            { print: () => undefined, confirm: async () => false, signal },
+          ),
         stop: () => part[Symbol.asyncDispose](),
         ready: () =>
           poll(() => part.readState()).toEqual({
@@ -191,34 +214,94 @@ describe.skipIf(!hasPostgres())("a Fog host's keys", () => {
     },
   );
 
-  test("a new enclave leaves the sealed key to the previous server, and rotates beside it", async () => {
+  test("a new enclave leaves the sealed key to the previous server, which runs until that key is finished", async () => {
     await using site = await createSite();
     const before = await site.start("a");
     await before.ready();
     await site.pay();
     await before.stop();
-    const host = site.describeHost("a", "second");
-    const stateFile = join(host.directory, "server-0");
+
+    const switched = await site.start("a", "second");
+    await switched.ready();
+    await site.pay();
+    await poll(async () => (await switched.send("status")).keys).toMatchObject([
+      { isOutdated: true, isActiveHere: true },
+    ]);
+    await switched.rotateIfOutdated();
+    expect((await switched.rotateIfOutdated()).keys).toHaveLength(2);
+    await switched.stop();
+    expect(switched.upgrade).toMatchObject({ isFinished: false, previousServers: 0 });
+
+    const restarted = await site.start("a", "second");
+    await site.pay();
+    expect(restarted.upgrade).toMatchObject({ isFinished: false, previousServers: 1 });
+    site.cluster.chain.addEmpty(102);
+    await poll(() => restarted.upgrade).toMatchObject({ isFinished: true, previousServers: 0 });
+    const { keys } = await restarted.send("status");
+    expect(keys).toMatchObject([{ isOutdated: false }]);
+    expect((await restarted.rotateIfOutdated()).keys).toEqual(keys);
+    expect(await site.database.missedBlockRanges()).toEqual([]);
+  });
+
+  test("a key whose release is missing is reported, and is neither changed nor declared lost", async () => {
+    await using site = await createSite();
+    const before = await site.start("a");
+    await before.ready();
+    await before.stop();
+    const stateFile = join(site.describeHost("a").directory, "server-0");
     const sealed = readFileSync(stateFile);
-    const check = () => checkSealedKeys(host.directory, site.database, host);
-    await expect(check()).rejects.toMatchObject({ code: "EnclaveChanged", advice: "the steps" });
+
+    const after = await site.start("a", "second");
+    after.upgrade.isInstalled = false;
+    await poll(() => after.part.readState()).toMatchObject({
+      isReady: false,
+      detail: expect.stringContaining("it is not installed"),
+    });
+    expect((await after.send("status")).keys).toMatchObject([{ isMissing: false }]);
+    await expect(after.send("rotate")).rejects.toThrow("does not hold the ingress key");
     expect(readFileSync(stateFile)).toEqual(sealed);
 
-    const clientListen = { host: "127.0.0.1", port: host.previousPort };
-    await using previous = await site.cluster.start("previous", {
-      stateFile,
-      clientListen,
-      enclave: site.cluster.site("afirst"),
-      automaticFailover: true,
-    });
-    await check();
-    const after = await site.start("a", "second");
-    await after.send("rotate");
+    after.upgrade.isInstalled = true;
+    await after.ready();
     await site.pay();
-    site.cluster.chain.addEmpty(102);
-    await poll(async () => (await after.send("status")).keys).toHaveLength(1);
-    await previous[Symbol.asyncDispose]();
-    await check();
+  });
+
+  test("a second upgrade rotates the key before the first one's is finished", async () => {
+    await using site = await createSite();
+    for (const enclave of ["first", "second", "third"]) {
+      await using host = (await site.start("a", enclave)).part;
+      await poll(() => host.readState().isReady).toBe(true);
+      const dialog = {
+        print: () => undefined,
+        confirm: async () => false,
+        signal: new AbortController().signal,
+      };
+      await sendControl(site.describeHost("a").controlFile, { name: "rotate", ifOutdated: true }, dialog);
+      await site.pay();
+    }
+    expect(await readKeys(site.database)).toHaveLength(3);
+  });
+
+  test("an upgrade of view is not finished until every registered host has run it", async () => {
+    await using site = await createSite();
+    const { address } = site.describeHost("b");
+    const announce = (viewEnclave: string) =>
+      site.registry.write(address, {
+        files: {},
+        servers: [],
+        enclave: "first",
+        viewEnclave,
+        ledgerEnclave: "ledger",
+      });
+    await announce("view");
+    const a = await site.start("a", "first", "new view");
+    await a.ready();
+    // The command ends with a complete round.
+    await a.rotateIfOutdated();
+    expect(a.upgrade.isFinished).toBe(false);
+
+    await announce("new view");
+    await poll(() => a.upgrade.isFinished).toBe(true);
   });
 
   test("another token reads no host, and another secret sends no command", async () => {

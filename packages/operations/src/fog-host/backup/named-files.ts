@@ -1,10 +1,13 @@
-/** Backup and restore share this list, so a restore writes an outside file only if the archive's fog.toml names it. */
+/** Backup and restore share this list, so a restore writes an outside file only if the archive's fog.toml or manifests.json names it. */
 import { basename, dirname, isAbsolute, join, resolve } from "node:path";
 import { parseConnectionString } from "@mobilecoin-ts/service/internal";
 import { parse, TomlError } from "smol-toml";
 import { z } from "zod";
 import type { SiteConfig } from "../config/fog-toml.ts";
+import { locateManifest, parseManifestSets } from "../config/manifest-sets.ts";
 import { resolvePath } from "../config/setting-paths.ts";
+import { FOG_PROGRAMS } from "../config/site-enclaves.ts";
+import { listSiteFiles } from "../config/site-files.ts";
 import { PRESETS } from "../config/site-network.ts";
 import { isWithin } from "./entry-paths.ts";
 
@@ -55,14 +58,22 @@ export function listNamedFiles(config: SiteConfig, directory: string, source: Fi
   const measured: string[] = [];
   const siblings: string[] = [];
   const invalidManifests: string[] = [];
-  for (const setting of ["ingestManifest", "viewManifest", "ledgerManifest"] as const) {
-    const name = config[setting];
-    if (name === undefined) continue;
-    const stem = resolvePath(setting, name.replace(/\.manifest(\.sgx)?$/, ""), directory);
+  // After an upgrade, the previous set still has to finish its ingress key.
+  const { manifests } = listSiteFiles(directory);
+  const recorded = exists(manifests) ? parseManifestSets(source.readText(manifests), manifests) : [];
+  const stems = [config, ...recorded].flatMap((set) =>
+    FOG_PROGRAMS.map((program) => ({
+      stem: locateManifest(set, program, directory),
+      isCurrent: set === config,
+    })),
+  );
+  for (const { stem, isCurrent } of stems) {
+    if (stem === undefined) continue;
     const parent = dirname(stem);
     const isSigned = config.enclaveMode !== "gramine-direct";
     const manifest = `${stem}.manifest${isSigned ? ".sgx" : ""}`;
-    required.push(manifest, ...(isSigned ? [`${stem}.sig`] : []));
+    const isNeeded = (path: string) => isCurrent || exists(path);
+    required.push(...[manifest, ...(isSigned ? [`${stem}.sig`] : [])].filter(isNeeded));
     const paths = source.list(parent).map((other) => join(parent, other));
     siblings.push(...paths.filter((path) => path.startsWith(`${stem}.`)));
     if (!exists(manifest)) continue;
@@ -75,7 +86,7 @@ export function listNamedFiles(config: SiteConfig, directory: string, source: Fi
       const file = resolve(parent, path);
       if (file === parent || !stores.some((store) => isWithin(store, file))) continue;
       // The bundle has a relative path, and normally comes from the release.
-      if (isAbsolute(path) || exists(file)) measured.push(file);
+      if (isAbsolute(path) ? isNeeded(file) : exists(file)) measured.push(file);
     }
   }
   return { required: [...new Set([...required, ...measured])], measured, siblings, invalidManifests };

@@ -8,7 +8,7 @@ export const STATE_FILE = /^server-\d+(\.bak(\.\d+)?)?$/;
 
 /** Returns the paths of the host's own files, which need not exist. @param keyNames The names in `keys/`. */
 export function listOwnFiles(files: SiteFiles, keyNames: readonly string[]): string[] {
-  const { token, unfinishedInit, firstStart, sealRoot } = files;
+  const { token, unfinishedInit, firstStart, sealRoot, manifests } = files;
   const keys = keyNames.filter((name) => STATE_FILE.test(name.replace(/\.enclave$/, "")));
   return [
     ...listSharedFiles(files),
@@ -16,6 +16,7 @@ export function listOwnFiles(files: SiteFiles, keyNames: readonly string[]): str
     unfinishedInit,
     firstStart,
     sealRoot,
+    manifests,
     ...keys.map((name) => join(files.keys, name)),
   ];
 }

@@ -16,3 +16,17 @@ export async function identifyEnclave(
       : await (await programNamed(`fog-${program}`)).identity();
   return bytesToHex(mrEnclave);
 }
+
+export const FOG_PROGRAMS = ["ingest", "view", "ledger"] as const;
+
+/** The MRENCLAVE of each of a host's enclaves, in hex. */
+export type EnclaveIds = Readonly<Record<FogProgram, string>>;
+
+/** Returns the MRENCLAVE of each of a host's enclaves. @throws UserError; EnclaveError */
+export async function identifyEnclaves(site: Pick<SiteSettings, "enclaves">): Promise<EnclaveIds> {
+  return {
+    ingest: await identifyEnclave(site, "ingest"),
+    view: await identifyEnclave(site, "view"),
+    ledger: await identifyEnclave(site, "ledger"),
+  };
+}

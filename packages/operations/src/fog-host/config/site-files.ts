@@ -10,6 +10,8 @@ export function listSiteFiles(directory: string) {
     wallets: within("wallets.json"),
     /** The description of a network that has no preset. */
     network: within("network.json"),
+    /** The sets of Gramine manifests between which an upgrade switches. */
+    manifests: within("manifests.json"),
     /** The settings that cannot change. */
     identity: within("identity.json"),
     /** Exists while `init` is creating a new directory. */

@@ -21,6 +21,7 @@ const secretSchema = z.string().regex(/^[0-9a-f]{64}$/);
 const fileSchema = z.object({ port: z.int(), secret: secretSchema });
 const commandSchema = z.object({
   name: z.enum(["status", "rotate", "restore"]),
+  ifOutdated: z.boolean().optional(),
   unknownKeySince: z.string().regex(/^\d+$/).optional(),
 });
 const replySchema = z.union([

@@ -10,6 +10,9 @@ const announcementSchema = z.object({
   files: z.record(z.string(), z.string()),
   /** The id of the host's ingest enclave. It is absent until the host runs. */
   enclave: z.string().optional(),
+  /** The ids of the host's other enclaves. */
+  viewEnclave: z.string().optional(),
+  ledgerEnclave: z.string().optional(),
   /** The running ingest servers, with their keys in hex and the ids of their enclaves. */
   servers: z.array(z.object({ slot: z.int().nonnegative(), key: z.string(), enclave: z.string() })),
   /** A key that the host will publish once the other hosts have copied it. */

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { type IngestServer, type IngestServerOptions, startIngestServer } from "@mobilecoin-ts/fog-ingest";
 
 /** The number of blocks for which a report is valid. Wallets require at least 50, which is the lifetime of a payment. */
-const EXPIRY_WINDOW = 100n;
+export const EXPIRY_WINDOW = 100n;
 const STATE_FILE = /^server-(0|[1-9]\d*)$/;
 
 export type SlotOptions = Omit<IngestServerOptions, "clientListen" | "peerListen" | "peers" | "stateFile">;

@@ -1,7 +1,7 @@
 /**
  * Keeps an ingest server running on this host for every ingress key that has blocks to scan. Each round derives its steps
  * from the database, the state files and the other hosts. It never loses a key, deletes a state file, or creates any key
- * but a site's first one.
+ * but a site's first one. A key that an earlier release's enclave has sealed gets that release's server.
  */
 
 import { existsSync, rmSync } from "node:fs";
@@ -13,30 +13,30 @@ import { type IngressKeyRecord, RecoveryError } from "@mobilecoin-ts/recovery";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { type Logger, MetricsRegistry } from "@mobilecoin-ts/service";
 import type { ServiceUri } from "@mobilecoin-ts/wire";
-import { SiteError } from "../error.ts";
+import type { EnclaveIds } from "../config/site-enclaves.ts";
 import { formatClock } from "../parts/clock-metric.ts";
-import { fetchMetrics } from "../parts/fetch-metrics.ts";
 import { mergeMetrics } from "../parts/merge-metrics.ts";
 import { createPrivateUri, nameIngestServer, startPrivatePort } from "../ports/private-port.ts";
 import { createLoopbackUri } from "../servers/client-servers.ts";
 import type { Host, HostRegistry } from "./host-registry.ts";
 import { IngestSlots, type SlotOptions } from "./ingest-slots.ts";
 import type { KeyProblem } from "./key-status.ts";
-import {
-  type EnclaveSettings,
-  listSealedKeys,
-  recordEnclave,
-  requirePreviousServer,
-  type SealedKey,
-} from "./sealed-keys.ts";
+import { PreviousServer, type StartPreviousServer } from "./previous-server.ts";
+import { listSealedKeys, recordEnclave, type SealedKey } from "./sealed-keys.ts";
 
 /** The deadline for a call that involves another host or the ledger. */
 const CALL_TIMEOUT_MS = 10_000;
-const METRICS_TIMEOUT_MS = 2_000;
 const RESTORE_ADVICE =
   "check the database URL, and start a host that has the key; if there is none, run: mobilecoin fog restore";
 
-export interface KeyKeeperOptions extends EnclaveSettings {
+export interface KeyKeeperOptions {
+  /** This host's private address. */
+  readonly address: string;
+  /** The ids of this release's enclaves. */
+  readonly enclaveIds: EnclaveIds;
+  readonly startPreviousServer: StartPreviousServer;
+  /** Called once no host and no key needs an earlier release's enclaves. */
+  readonly finishUpgrade: () => Promise<void>;
   readonly directory: string;
   /** The file whose existence permits the site's first key. */
   readonly firstStartFile: string;
@@ -65,6 +65,9 @@ export class KeyKeeper implements AsyncDisposable {
   readonly #metrics = new Map<number, MetricsRegistry>();
   /** The state files that a server has rejected, with the reasons. They are tried again after a restart. */
   readonly #unusable = new Map<number, string>();
+  /** The servers of earlier releases, by slot. */
+  readonly #previous = new Map<number, PreviousServer>();
+  #isUpgradeFinished = false;
   #sealed: readonly SealedKey[] = [];
   /** The sealing key with which the simulated enclaves started. */
   #sealRoot: Uint8Array | undefined;
@@ -85,8 +88,20 @@ export class KeyKeeper implements AsyncDisposable {
 
   /** Whether this host holds every key that has blocks to scan, and there is one. */
   get isReady(): boolean {
-    const keys = this.#listOutstanding();
-    return keys.length > 0 && keys.every((key) => this.findSlot(key) !== undefined);
+    return this.#hasEveryKey() && this.#previous.values().every(({ state }) => state !== "silent");
+  }
+
+  /** Returns whether a server on this host is scanning with a key. */
+  isActive(key: string): boolean {
+    const slot = this.findSlot(key);
+    if (slot === undefined) return false;
+    return this.slots.running.get(slot)?.isActive ?? this.#previous.get(slot)?.state === "active";
+  }
+
+  /** Returns whether this host holds a key in an earlier release's enclave. */
+  isOutdated(key: string): boolean {
+    const slot = this.findSlot(key);
+    return slot !== undefined && this.#previous.has(slot);
   }
 
   /** Runs a round after any that is in progress. @throws RecoveryError; EnclaveError */
@@ -110,18 +125,19 @@ export class KeyKeeper implements AsyncDisposable {
   }
 
   async readMetrics(): Promise<string> {
-    const texts = await Promise.all([...this.#metrics.values()].map((metrics) => metrics.text()));
-    if (this.#listServers().some(({ slot }) => !this.slots.running.has(slot))) {
-      const previous = createLoopbackUri("admin", this.options.previousAdminPort);
-      texts.push((await fetchMetrics(previous, METRICS_TIMEOUT_MS)) ?? "");
-    }
+    const texts = await Promise.all([
+      ...this.#metrics.values().map((metrics) => metrics.text()),
+      ...this.#previous.values().map((server) => server.readMetrics()),
+    ]);
     return mergeMetrics([...texts, formatClock()]);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
     // Stop the servers without waiting for the round, so that another host can take over immediately.
-    await Promise.all([this.slots[Symbol.asyncDispose](), this.#round]);
-    await Promise.all([this.slots[Symbol.asyncDispose](), this.#privatePort?.[Symbol.asyncDispose]()]);
+    const stopServers = () =>
+      Promise.all([this.slots, ...this.#previous.values()].map((server) => server[Symbol.asyncDispose]()));
+    await Promise.all([stopServers(), this.#round]);
+    await Promise.all([stopServers(), this.#privatePort?.[Symbol.asyncDispose]()]);
   }
 
   async #reconcile(): Promise<void> {
@@ -137,6 +153,7 @@ export class KeyKeeper implements AsyncDisposable {
     if (wasUsed || all?.length === 0) rmSync(firstStartFile, { force: true });
 
     await this.#startNeededServers();
+    await this.#supervisePreviousServers();
     await this.#copyMissingKeys();
     this.#offer = this.isOffering ? (this.#offer ?? (await this.#startSpare())) : undefined;
     if (existsSync(firstStartFile)) await this.#createFirstKey();
@@ -144,6 +161,7 @@ export class KeyKeeper implements AsyncDisposable {
     await this.#stopUnneededServers();
     this.#checkSealRoot();
     await this.#announce(all?.find((host) => host.address === address));
+    await this.#finishUpgrade();
 
     for (const { message, advice } of this.#found) {
       if (this.problems.some((known) => known.message === message)) continue;
@@ -153,7 +171,7 @@ export class KeyKeeper implements AsyncDisposable {
   }
 
   #readSealedKeys(): void {
-    this.#sealed = listSealedKeys(this.slots, this.records, this.options.enclaveId, (file, error) =>
+    this.#sealed = listSealedKeys(this.slots, this.records, this.options.enclaveIds.ingest, (file, error) =>
       this.#report(
         `cannot read ${file}: ${reasonOf(error)}`,
         "restore the file from a backup, or move it elsewhere",
@@ -164,24 +182,61 @@ export class KeyKeeper implements AsyncDisposable {
   async #startNeededServers(): Promise<void> {
     for (const { slot, key, use, enclave } of this.#sealed) {
       const isWanted = use === "needed" || this.#listOffered().includes(key);
-      if (!isWanted || enclave !== this.options.enclaveId || this.findSlot(key) !== undefined) continue;
+      if (!isWanted || enclave !== this.options.enclaveIds.ingest || this.findSlot(key) !== undefined)
+        continue;
       await this.#start(slot);
       const reason = this.#unusable.get(slot);
       if (reason !== undefined) this.#report(reason, "correct the cause, and restart fog run");
     }
-    try {
-      await requirePreviousServer(this.slots, this.#sealed, this.options);
-    } catch (error) {
-      if (!(error instanceof SiteError)) throw error;
-      this.#report(error.message, error.advice);
+  }
+
+  async #supervisePreviousServers(): Promise<void> {
+    const { address, enclaveIds, startPreviousServer, logger, signal } = this.options;
+    for (const { slot, key, use, enclave } of this.#sealed) {
+      if (use !== "needed" || enclave === enclaveIds.ingest || this.findSlot(key) !== undefined) continue;
+      signal.throwIfAborted();
+      const order = {
+        enclave,
+        stateFile: this.slots.findStateFile(slot),
+        localNodeId: nameIngestServer(address, slot),
+      };
+      this.#previous.set(slot, new PreviousServer(key, order, startPreviousServer, logger));
     }
+
+    for (const [slot, server] of this.#previous) {
+      await server.check();
+      const isFinished = this.#sealed.some((key) => key.slot === slot && key.use === "finished");
+      // An active server ends its invocation at the block after its key's expiry.
+      if (isFinished && server.state !== "active") {
+        await server[Symbol.asyncDispose]();
+        this.#previous.delete(slot);
+      } else if (server.state === "silent") {
+        this.#report(
+          `the previous release's ingest server ${server.failure === undefined ? "is starting, or does not respond" : `is not running: ${server.failure}`}`,
+          "fog run keeps restarting it; if this lasts, check this host's log, and that the previous release is still installed",
+        );
+      }
+    }
+  }
+
+  /** Reports when every key is in this release's enclave, and every registered host has last run this release's enclaves. */
+  async #finishUpgrade(): Promise<void> {
+    const { enclaveIds, finishUpgrade } = this.options;
+    if (this.#isUpgradeFinished || !this.#hasEveryKey() || this.#previous.size > 0) return;
+    const isUpgraded = ({ enclave, viewEnclave, ledgerEnclave }: Host) =>
+      enclave === enclaveIds.ingest && viewEnclave === enclaveIds.view && ledgerEnclave === enclaveIds.ledger;
+    if (!this.hosts.every(isUpgraded)) return;
+    await this.#attempt("cannot update wallets.json", "restore the file from a backup", async () => {
+      await finishUpgrade();
+      this.#isUpgradeFinished = true;
+    });
   }
 
   async #copyMissingKeys(): Promise<void> {
     for (const key of [...this.#listOutstanding(), ...this.#listOffered()]) {
       const sources = this.#listRemote(
         "ingestPeer",
-        (server) => server.key === key && server.enclave === this.options.enclaveId,
+        (server) => server.key === key && server.enclave === this.options.enclaveIds.ingest,
       );
       for (const source of sources) {
         if (this.findSlot(key) !== undefined) break;
@@ -226,13 +281,16 @@ export class KeyKeeper implements AsyncDisposable {
         `if this Fog is new, wait until its first host is ready; otherwise, ${RESTORE_ADVICE}`,
         "restoreKey",
       );
-    for (const server of this.slots.running.values()) {
-      if (server.isActive || !this.#listOutstanding().includes(bytesToHex(server.ingressPublicKey))) continue;
-      const { lease } = await this.options.server.database.coordination.readActivity(server.ingressPublicKey);
+    for (const { slot, key } of this.#listServers()) {
+      const record = this.records.find((other) => bytesToHex(other.ingressPublicKey) === key);
+      if (record === undefined || !isOutstanding(record)) continue;
+      const own = this.slots.running.get(slot);
+      const previous = this.#previous.get(slot);
+      const idle = own?.isActive === false ? own : previous?.state === "idle" ? previous : undefined;
+      if (idle === undefined) continue;
+      const { lease } = await this.options.server.database.coordination.readActivity(record.ingressPublicKey);
       if (lease !== undefined && lease.state !== "unleased") continue;
-      await this.#attempt("cannot activate the ingress key", "check this host's log", () =>
-        server.activate(),
-      );
+      await this.#attempt("cannot activate the ingress key", "check this host's log", () => idle.activate());
     }
   }
 
@@ -245,13 +303,13 @@ export class KeyKeeper implements AsyncDisposable {
       // An active server ends its invocation at the block after its key's expiry.
       const isWanted =
         use === "needed" || server.isActive || server === this.#offer || this.#listOffered().includes(key);
-      const isWaitingForKey = use === "spare" && !this.isReady;
+      const isWaitingForKey = use === "spare" && !this.#hasEveryKey();
       if (!this.#unusable.has(slot) && (isWanted || isWaitingForKey)) continue;
       await this.slots.stop(slot);
       this.#metrics.delete(slot);
     }
     // Without any server, no metric would show that a key is missing.
-    if (running.size === 0 && !this.isReady) await this.#startSpare();
+    if (running.size === 0 && !this.#hasEveryKey()) await this.#startSpare();
   }
 
   /** Reports if simulated enclaves could not unseal their keys again. They read the sealing key only when they start. */
@@ -269,7 +327,7 @@ export class KeyKeeper implements AsyncDisposable {
   }
 
   async #announce(stored: Host | undefined): Promise<void> {
-    const { registry, address, enclaveId, exchangeFiles, logger } = this.options;
+    const { registry, address, enclaveIds, exchangeFiles, logger } = this.options;
     if (registry === undefined) return;
     if (this.hosts.length > 0) {
       await this.#attempt(
@@ -299,7 +357,14 @@ export class KeyKeeper implements AsyncDisposable {
     const offeredKey = this.#offer && bytesToHex(this.#offer.ingressPublicKey);
     await registry.announce(
       address,
-      { files, enclave: enclaveId, servers: this.#listServers(), offeredKey },
+      {
+        files,
+        enclave: enclaveIds.ingest,
+        viewEnclave: enclaveIds.view,
+        ledgerEnclave: enclaveIds.ledger,
+        servers: this.#listServers(),
+        offeredKey,
+      },
       stored,
     );
   }
@@ -317,7 +382,7 @@ export class KeyKeeper implements AsyncDisposable {
 
   /** Returns a slot's server, and starts it if necessary. Returns undefined if its state file is unusable. */
   async #start(slot: number): Promise<IngestServer | undefined> {
-    const { address, enclaveId, server, logger, signal, onFatal } = this.options;
+    const { address, enclaveIds, server, logger, signal, onFatal } = this.options;
     if (this.#unusable.has(slot)) return undefined;
     if (this.slots.running.has(slot)) return this.slots.running.get(slot);
     signal.throwIfAborted();
@@ -345,7 +410,7 @@ export class KeyKeeper implements AsyncDisposable {
       if (this.#unusable.has(slot)) return undefined;
       throw error;
     }
-    recordEnclave(this.slots, slot, enclaveId);
+    recordEnclave(this.slots, slot, enclaveIds.ingest);
     this.#metrics.set(slot, metrics);
     return this.slots.running.get(slot);
   }
@@ -355,11 +420,12 @@ export class KeyKeeper implements AsyncDisposable {
   }
 
   #findOperatorPort(slot: number): number | undefined {
-    const { enclaveId, previousPort } = this.options;
-    const isPrevious = this.#sealed.some(
-      (key) => key.slot === slot && key.use === "needed" && key.enclave !== enclaveId,
-    );
-    return isPrevious ? previousPort : this.slots.running.get(slot)?.clientUri.port;
+    return this.#previous.get(slot)?.port ?? this.slots.running.get(slot)?.clientUri.port;
+  }
+
+  #hasEveryKey(): boolean {
+    const keys = this.#listOutstanding();
+    return keys.length > 0 && keys.every((key) => this.findSlot(key) !== undefined);
   }
 
   #listRemote(

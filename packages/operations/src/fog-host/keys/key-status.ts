@@ -7,6 +7,8 @@ export const keyStatusSchema = z.object({
       key: z.string(),
       remainingBlocks: z.number().optional(),
       isActiveHere: z.boolean(),
+      /** Whether an earlier release's enclave holds the key on this host. */
+      isOutdated: z.boolean().optional(),
       isMissing: z.boolean().optional(),
     }),
   ),

@@ -25,8 +25,17 @@ export function countRemainingBlocks(key: IngressKeyRecord): number {
   return Number(key.publicKeyExpiry + 1n - firstUnscannedBlock(key));
 }
 
-/** Publishes a new key and retires the old one, which the keeper then finishes. @throws SiteError; ProcedureError */
-export async function rotateSite(keeper: KeyKeeper, procedure: Procedure): Promise<void> {
+/**
+ * Publishes a new key and retires the old one, which the keeper then finishes. With `ifOutdated`, it replaces only a key of
+ * an earlier release's enclave.
+ *
+ * @throws SiteError; ProcedureError
+ */
+export async function rotateSite(
+  keeper: KeyKeeper,
+  procedure: Procedure,
+  { ifOutdated = false }: { readonly ifOutdated?: boolean | undefined },
+): Promise<void> {
   const { print } = procedure;
   await keeper.reconcile();
   const findRetiring = () => keeper.records.find((key) => key.retired && isOutstanding(key));
@@ -43,7 +52,12 @@ export async function rotateSite(keeper: KeyKeeper, procedure: Procedure): Promi
     );
   }
 
-  if (interrupted === undefined && findRetiring() !== undefined) {
+  const isDue = interrupted !== undefined || keeper.isOutdated(old);
+  if (!isDue && ifOutdated) {
+    print("The published key belongs to this release's enclave, so no key was created.");
+    return;
+  }
+  if (!isDue && findRetiring() !== undefined) {
     print("A rotation is already in progress, so no further key was created.");
   } else {
     const next = interrupted ?? (await offerKey(keeper, procedure, requireSecondHost));
@@ -134,7 +148,7 @@ async function offerKey(
           `${advice}, and repeat the command; no key was published`,
         );
       if (offeredKey !== undefined) throw reject("is also replacing the key", "wait for its command to end");
-      if (enclave !== keeper.options.enclaveId)
+      if (enclave !== keeper.options.enclaveIds.ingest)
         throw reject("runs another ingest enclave", "upgrade all hosts");
       if (servers.some((server) => server.key === key)) continue;
       if (performance.now() > deadline)

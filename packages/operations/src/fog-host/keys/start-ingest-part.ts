@@ -1,17 +1,15 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { isOutstanding } from "@mobilecoin-ts/fog-ingest";
-import { ProcedureError, readKeys } from "@mobilecoin-ts/fog-ingest/internal";
-import { type RecoveryDatabase, RecoveryError } from "@mobilecoin-ts/recovery";
+import { ProcedureError } from "@mobilecoin-ts/fog-ingest/internal";
+import { RecoveryError } from "@mobilecoin-ts/recovery";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { PeriodicTask } from "@mobilecoin-ts/service";
 import { SiteError } from "../error.ts";
 import type { Part } from "../parts/supervised-part.ts";
 import { fetchHostMetrics } from "../ports/private-port.ts";
 import { type ControlCommand, type Dialog, serveControl } from "./control.ts";
-import { IngestSlots } from "./ingest-slots.ts";
 import { KeyKeeper, type KeyKeeperOptions } from "./key-keeper.ts";
 import type { KeyStatus } from "./key-status.ts";
-import { type EnclaveSettings, listSealedKeys, requirePreviousServer } from "./sealed-keys.ts";
 import { countRemainingBlocks, restoreSite, rotateSite } from "./site-procedures.ts";
 
 const ROUND_INTERVAL_MS = 2_000;
@@ -26,18 +24,6 @@ const ADVICE: Partial<Record<ProcedureError["code"], string>> = {
 };
 const DEFAULT_ADVICE =
   "run mobilecoin fog status on each host, and repeat the command once they are running and current";
-
-/** Checks that this release can continue with a host's keys, without opening them. @throws SiteError; RecoveryError */
-export async function checkSealedKeys(
-  directory: string,
-  database: RecoveryDatabase,
-  settings: EnclaveSettings,
-): Promise<void> {
-  const slots = new IngestSlots(directory);
-  // The keeper reports unreadable files.
-  const keys = listSealedKeys(slots, await readKeys(database), settings.enclaveId, () => undefined);
-  await requirePreviousServer(slots, keys, settings);
-}
 
 /** Starts a host's ingest servers, and accepts the commands of `sendControl`. */
 export async function startIngestPart(
@@ -108,7 +94,7 @@ async function runProcedure(
   };
   const unknownKeySince = command.unknownKeySince === undefined ? undefined : BigInt(command.unknownKeySince);
   try {
-    if (command.name === "rotate") await rotateSite(keeper, procedure);
+    if (command.name === "rotate") await rotateSite(keeper, procedure, command);
     else await restoreSite(keeper, procedure, { unknownKeySince, confirm });
   } catch (error) {
     if (!(error instanceof ProcedureError)) throw error;
@@ -117,17 +103,15 @@ async function runProcedure(
 }
 
 async function readStatus(keeper: KeyKeeper): Promise<KeyStatus> {
-  const { records, hosts, problems, slots, options } = keeper;
-  const active = [...slots.running.values()]
-    .filter(({ isActive }) => isActive)
-    .map((server) => bytesToHex(server.ingressPublicKey));
+  const { records, hosts, problems, options } = keeper;
   return {
     keys: records.filter(isOutstanding).map((record) => {
       const key = bytesToHex(record.ingressPublicKey);
       return {
         key,
         remainingBlocks: record.retired ? countRemainingBlocks(record) : undefined,
-        isActiveHere: active.includes(key),
+        isActiveHere: keeper.isActive(key),
+        isOutdated: keeper.isOutdated(key),
         isMissing: keeper.listHolders(key).length === 0,
       };
     }),

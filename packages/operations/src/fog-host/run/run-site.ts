@@ -13,17 +13,17 @@ import { ServiceUri } from "@mobilecoin-ts/wire";
 import { ROOT_KEY_METRIC } from "../../health/fog-parts.ts";
 import { UserError } from "../../user-error.ts";
 import { countOutputs } from "../config/count-outputs.ts";
+import { selectManifests } from "../config/manifest-sets.ts";
 import { measureMemory, readMapCosts } from "../config/map-costs.ts";
 import { readStartupSettings } from "../config/read-settings.ts";
-import { updateWalletDescription } from "../config/wallet-description.ts";
+import { requireTrustedEnclaves, updateWalletDescription } from "../config/wallet-description.ts";
 import { HostMaps } from "../growth/host-maps.ts";
 import { HostHealth } from "../health/host-health.ts";
-import { checkSealedKeys } from "../keys/start-ingest-part.ts";
+import { checkSealedKeys } from "../keys/check-sealed-keys.ts";
 import { HostParts } from "../parts/host-parts.ts";
 import { countRecords } from "../planning/count-contents.ts";
 import { startPublicPort } from "../ports/public-port.ts";
 import { Availability, watchAvailability } from "./availability.ts";
-import { describeIngestEnclave } from "./enclave-upgrade.ts";
 import { launchPart } from "./launch-part.ts";
 import { printReloads, waitForParts } from "./print-progress.ts";
 import type { Run } from "./run-context.ts";
@@ -36,7 +36,9 @@ const SERVERS = ["ingest", "report", "view", "ledger"] as const;
 
 /** Runs a Fog host until Ctrl-C. @throws UserError; SiteError */
 export async function runSite(directory: string, level: string, print: Run["print"]): Promise<void> {
+  if (await selectManifests(directory)) print("Switched fog.toml to this release's manifests.");
   const site = await readStartupSettings(directory);
+  await requireTrustedEnclaves(site);
   const logger = createLogger({ name: "mc_fog", level });
   const parts = new HostParts(logger);
   // A trial on the embedded database has no users to protect.
@@ -116,7 +118,7 @@ async function startHost(run: Run): Promise<void> {
   const contents = { ledger: outputs, view, recentOutputs: 0 };
   maps = new HostMaps(costs, contents, () => measureMemory(site.enclaves));
   const settings = { ...site, capacities: checkMemory(run, maps) };
-  await checkSealedKeys(files.keys, database, await describeIngestEnclave(settings));
+  await checkSealedKeys(site, database);
 
   keep(parts);
   const publicPort = startPublicPort({

@@ -23,7 +23,7 @@ import type { DirectoryOptions } from "../config/site-files.ts";
 import { listSiteFiles, type SiteFiles } from "../config/site-files.ts";
 import { checkIdentity } from "../config/site-identity.ts";
 import { loadNetwork, PRESETS } from "../config/site-network.ts";
-import { updateWalletDescription } from "../config/wallet-description.ts";
+import { requireTrustedEnclaves, updateWalletDescription } from "../config/wallet-description.ts";
 import { HostRegistry } from "../keys/host-registry.ts";
 import { type AuthorityOptions, planAuthority } from "./authority.ts";
 import { chooseAddresses } from "./choose-addresses.ts";
@@ -75,6 +75,7 @@ async function checkSite(options: InitOptions, files: SiteFiles, lookup: Network
     if (error instanceof SettingError && error.setting === "network") throw error;
     rejectInConfig(error, files);
   });
+  await requireTrustedEnclaves(site);
   createFiles([
     ...planAuthority(files, options, false),
     ...planAttestation(network, lookup.findAuthorityDirectory(), files),
@@ -172,7 +173,7 @@ async function checkUnused(
 }
 
 /** Returns whether network.json must be replaced. @throws SettingError for another chain, or a change to another file */
-function compareNetwork(network: Network, name: string, files: SiteFiles): boolean {
+export function compareNetwork(network: Network, name: string, files: SiteFiles): boolean {
   const stored = loadNetwork(name, files.directory);
   const identify = ({ chainId, developmentRoot = new Uint8Array() }: Network) => [
     chainId,

@@ -99,6 +99,11 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
   const failover = checkFailover(findings, host, site.database === undefined);
   const isPractice = site.database === undefined || site.url.startsWith("insecure-");
   const notes = checkRootKey(findings, site.files.rootKey, isPractice);
+  const keys = host.keyStatus?.keys ?? [];
+  if (keys.some(({ isOutdated, remainingBlocks }) => isOutdated && remainingBlocks === undefined))
+    notes.push(
+      "the published ingress key still belongs to the previous release's enclave; once every host runs this release, run mobilecoin fog rotate",
+    );
   const syncAnswer = qualifySync(sync, wallet.observed.account !== undefined, impaired);
   findings.redact((message) => check.secrets?.hide(message) ?? message);
   const status: SiteStatus = {
@@ -108,7 +113,7 @@ export async function checkSite(site: SiteSettings, check: NetworkCheck): Promis
     payments: qualifyPayments(payments, impaired),
     sync: syncAnswer.ok && !hasNodes ? { ok: null, detail: NO_NODES } : syncAnswer,
     failover,
-    rotation: findRotation(host.keyStatus?.keys ?? []),
+    rotation: findRotation(keys),
     expiries: listExpiries(samples),
     usage: listUsage(samples),
     reloads: host.reloads ?? [],

@@ -8,7 +8,7 @@ import { examples, parseBlockIndex } from "../../../options/shared-options.ts";
 import { printLine } from "../../../terminal/terminal.ts";
 import { addBackupCommands } from "./backup-commands.ts";
 import { directoryOption } from "./directory-option.ts";
-import { addInitCommand, addJoinCommand, addRenewCommand } from "./setup-commands.ts";
+import { addInitCommand, addJoinCommand, addPrepareCommand, addRenewCommand } from "./setup-commands.ts";
 import { addStatusCommand } from "./status-command.ts";
 
 interface RestoreOptions extends DirectoryOptions {
@@ -48,12 +48,12 @@ export function addFogCommands(program: Command, context: CommandContext): void 
       const { removeHost } = await import("@mobilecoin-ts/operations/fog-host/setup");
       printLine(terminal, await removeHost(dir, address));
     });
-  add("rotate", "replace the ingress key while Fog keeps running; safe to interrupt and repeat").action(
-    async ({ dir }: DirectoryOptions) => {
+  add("rotate", "replace the ingress key while Fog keeps running; safe to interrupt and repeat")
+    .option("--if-outdated", "replace the key only if it belongs to an earlier release's enclave")
+    .action(async ({ dir, ifOutdated }: DirectoryOptions & { readonly ifOutdated?: boolean }) => {
       const { sendCommand } = await import("./send-command.ts");
-      await sendCommand(dir, { name: "rotate" }, terminal).catch(explain);
-    },
-  );
+      await sendCommand(dir, { name: "rotate", ifOutdated }, terminal).catch(explain);
+    });
   add(
     "restore",
     "resume a running Fog after its database was restored or its key was lost; safe to interrupt and repeat",
@@ -74,6 +74,7 @@ export function addFogCommands(program: Command, context: CommandContext): void 
       ).catch(explain);
     });
   addRenewCommand(fog, context);
+  addPrepareCommand(fog, context);
   addBackupCommands(fog, context);
 
   // Only a child of `run` has a channel to its parent.

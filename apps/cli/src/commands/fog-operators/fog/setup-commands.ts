@@ -1,4 +1,9 @@
-import type { InitOptions, JoinOptions, RenewOptions } from "@mobilecoin-ts/operations/fog-host/setup";
+import type {
+  InitOptions,
+  JoinOptions,
+  PrepareOptions,
+  RenewOptions,
+} from "@mobilecoin-ts/operations/fog-host/setup";
 import { type Command, Option } from "commander";
 import type { CommandContext } from "../../../context/command-context.ts";
 import { examples } from "../../../options/shared-options.ts";
@@ -17,6 +22,11 @@ const JOIN_HELP = `
 The new host copies its configuration and certificates from the database, and options override the copied settings.
 TLS files and Gramine manifests are not copied, so install them first. Ports that another host on this machine uses
 are avoided. To replace a dead host, pass its address as --peer-address.`;
+
+const PREPARE_HELP = `
+Run it with the new release's command, which install.sh --no-switch prints, while the host keeps running. It adds that
+release's enclaves to wallets.json. Once wallets have that file, switch the release, restart one host at a time, and
+run fog rotate (see Upgrade in docs/operators/fog-maintenance.md).`;
 
 const RENEW_HELP = `
 Senders check the report certificate before they pay your users. It is valid for one year, and is not the TLS
@@ -101,6 +111,27 @@ export function addJoinCommand(fog: Command, { terminal }: CommandContext): void
     .action(async (options: JoinOptions) => {
       const { joinSite, describeSetup } = await import("@mobilecoin-ts/operations/fog-host/setup");
       printLine(terminal, await describeSetup(await joinSite(options)));
+    });
+}
+
+export function addPrepareCommand(fog: Command, { terminal }: CommandContext): void {
+  fog
+    .command("prepare-upgrade")
+    .description(
+      "let wallets trust a new release's enclaves before a host runs them; safe to interrupt and repeat",
+    )
+    .option("--network <name>", "the network's new description, if it has changed (default: the host's)")
+    .option("--ingest-manifest <file>", "new Gramine manifest of fog-ingest (default: the one in fog.toml)")
+    .option("--view-manifest <file>", "new Gramine manifest of fog-view (default: the one in fog.toml)")
+    .option("--ledger-manifest <file>", "new Gramine manifest of fog-ledger (default: the one in fog.toml)")
+    .addOption(directoryOption())
+    .addHelpText("after", PREPARE_HELP)
+    .addHelpText("after", examples("mobilecoin fog prepare-upgrade --dir /var/lib/mobilecoin-fog"))
+    .action(async ({ network, ...options }: PrepareOptions & { readonly network?: string }) => {
+      const { findNetwork } = await import("./find-network.ts");
+      const { prepareUpgrade } = await import("@mobilecoin-ts/operations/fog-host/setup");
+      const found = network === undefined ? undefined : await findNetwork({ network });
+      printLine(terminal, await prepareUpgrade(options, found?.network));
     });
 }
 

@@ -57,7 +57,9 @@ it("replaces an app's network with one that was shown, edited and signed", async
 
 it("describes a network with its archives and its quorum", async () => {
   const trusted = join(directory, "trusted.json");
-  writeFileSync(trusted, JSON.stringify({ first: { consensus: { MRENCLAVE: "ab".repeat(32) } } }));
+  const enclaves = ["consensus", "fog-ingest", "fog-view", "fog-ledger"];
+  const release = Object.fromEntries(enclaves.map((name) => [name, { MRENCLAVE: "ab".repeat(32) }]));
+  writeFileSync(trusted, JSON.stringify({ release }));
   const nodes = ["a", "b", "c"].map((name) => `mc://${name}.example/`);
   const required = ["--name", "Example", "--chain-id", "example", "--trusted-identities", trusted];
   const describe = async (...flags: string[]) =>
