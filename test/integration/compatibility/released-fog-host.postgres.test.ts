@@ -70,11 +70,13 @@ describeReleases(
     });
 
     if (hasOtherIngestEnclave(released)) {
-      test.skipIf(!hasPostgres())("the host prints the steps that replace its ingest enclave", async () => {
+      test.skipIf(!hasPostgres())("the host names each step that its new enclaves need", async () => {
         await using resources = new AsyncDisposableStack();
         const { host } = await restoreHost(released, resources);
         const start = async () => resources.use(await startFogHost(host));
-        await expect(start()).rejects.toThrow("mobilecoin fog rotate");
+        await expect(start()).rejects.toThrow("run fog prepare-upgrade");
+        await runCommand(["fog", "prepare-upgrade", "--dir", host]);
+        await expect(start()).rejects.toThrow("install the previous release");
       });
       return;
     }
