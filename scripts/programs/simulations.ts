@@ -199,7 +199,7 @@ export const SIMULATIONS: Catalog = {
       tiers: {
         // On a busy machine, a restarted server can time out on its first request to the object store, and exit.
         nightly: { minutes: 5, queue: "alone", runs: [""] },
-        weekly: { minutes: 60, runs: ["--only playbook"] },
+        weekly: { minutes: 110, runs: ["--only playbook", "--only patroni", "--only move"] },
       },
     },
   },

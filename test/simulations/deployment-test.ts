@@ -5,6 +5,7 @@ import { onStopSignal } from "../../packages/node/service/src/run/stop-signals.t
 import { listMissing } from "../../scripts/test-run/requirements.ts";
 import { staticChecks } from "./deployment/kubernetes/static-checks.ts";
 import { LOGS, ROOT } from "./deployment/paths.ts";
+import { PLAYBOOK_SCENARIOS } from "./deployment/playbook/handover.ts";
 import { findPlaybookObstacle, runPlaybookScenario } from "./deployment/playbook/launch.ts";
 import { check, type Outcome, outcomeOf, resultLine } from "./deployment/results.ts";
 import { missingPrerequisite, runInSandbox } from "./deployment/sandbox/launch.ts";
@@ -15,11 +16,12 @@ const USAGE = `usage: npm run -s simulate -- deployment [--only NAME] [--deploy 
 Runs the containers of the rendered Helm chart and the commands of the systemd units as local processes, in Linux
 namespaces that have no outside network, and sends a Fog payment through each deployment. Logs go to ${LOGS}.
 The static and kubernetes parts require Helm 4.
-  --only NAME         run one part: static, ${SCENARIOS.join(", ")} or playbook
+  --only NAME         run one part: static, ${[...SCENARIOS, ...PLAYBOOK_SCENARIOS].join(", ")}
   --deploy DIRECTORY  test this copy of the deploy directory
 
-The playbook part runs only if it is named, and needs root. It boots two Debian machines, which can reach only the package
-registries, and takes Fog live on them with the release's Ansible playbook.
+The last three parts run only if they are named, and need root. They boot Debian machines, which can reach only the package
+registries, and take Fog live with the release's Ansible playbook: on its built-in database (playbook), on a Patroni
+cluster (patroni), or on one and then the other (move).
   --package FILE      use this packed release (default: pack the checkout)
   --keep              boot the machines, print how to use them by hand, and wait for Ctrl-C
 `;
@@ -34,9 +36,9 @@ const { values } = parseArgs({
   },
 });
 const parts = ["static", ...SCENARIOS].filter((part) => part === (values.only ?? part));
-const isPlaybook = values.only === "playbook";
+const playbookScenario = PLAYBOOK_SCENARIOS.find((name) => name === values.only);
 const hasPlaybookOptions = values.keep || values.package !== undefined;
-if (values.help || (!isPlaybook && (parts.length === 0 || hasPlaybookOptions))) {
+if (values.help || (playbookScenario === undefined && (parts.length === 0 || hasPlaybookOptions))) {
   process.stdout.write(USAGE);
   process.exit(values.help ? 0 : 2);
 }
@@ -66,11 +68,16 @@ await Promise.all(
     else print(resultLine("skipped", `${scenario}: ${missing}`));
   }),
 );
-if (isPlaybook) {
+if (playbookScenario !== undefined) {
   const obstacle = findPlaybookObstacle();
   if (obstacle === undefined)
-    await runPlaybookScenario({ ...launch, tarball: values.package, isKept: values.keep });
-  else print(resultLine("skipped", `playbook: ${obstacle}`));
+    await runPlaybookScenario({
+      ...launch,
+      scenario: playbookScenario,
+      tarball: values.package,
+      isKept: values.keep,
+    });
+  else print(resultLine("skipped", `${playbookScenario}: ${obstacle}`));
 }
 if (interrupted.signal.aborted) process.exit(130);
 print(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);

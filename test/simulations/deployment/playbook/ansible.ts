@@ -9,7 +9,11 @@ const LOG_LINES_IN_ERRORS = 12;
 
 /** A variable without a value is set to true. */
 type Variable =
-  "fog_create" | "fog_rebuild" | "fog_old_machines_are_off" | `fog_continue_on=${"first" | "second"}`;
+  | "fog_create"
+  | "fog_rebuild"
+  | "fog_move_database"
+  | "fog_old_machines_are_off"
+  | `fog_continue_on=${"first" | "second"}`;
 
 /** Runs the release's playbook as an operator does, and logs each run. */
 export class Ansible {

@@ -11,9 +11,9 @@ export const DEBIAN_ROOT = join(PLAYBOOK_CACHE, "debian-12");
 /** The packages that a hosting provider's image has, and the library that Node.js needs. */
 const INSTALLED =
   "systemd,systemd-sysv,dbus,openssh-server,python3,ca-certificates,iproute2,procps,libatomic1";
-/** The playbook's packages. They are only downloaded, to save time in each run. */
+/** The packages of the playbook and of Patroni. They are only downloaded, to save time in each run. */
 const DOWNLOADED =
-  "postgresql pgbackrest cron haproxy gettext-base curl openssl prometheus prometheus-alertmanager";
+  "postgresql pgbackrest cron haproxy gettext-base curl openssl prometheus prometheus-alertmanager patroni python3-etcd etcd-server";
 /** The units that would change the kernel, the clock or the disks, which the machines share with the test machine. */
 const MASKED_UNITS = [
   "systemd-sysctl.service",

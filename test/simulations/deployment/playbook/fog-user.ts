@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { DEVNET_TEST_PHRASE } from "@mobilecoin-ts/devnet/access";
-import { memoryStore, type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import { memoryStore, type Network, openWallet, parseNetwork, type Wallet } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import type { Site } from "./site.ts";
@@ -17,6 +17,7 @@ export class FogUser {
   readonly #sandbox: Sandbox;
   readonly #site: Site;
   readonly #account = generateMnemonic();
+  readonly #senderStore = memoryStore();
   #description: Network | undefined;
   #balance = 0n;
 
@@ -31,23 +32,26 @@ export class FogUser {
   }
 
   async #pay(): Promise<void> {
-    await using ledger = connectLedger(this.#site.network.ledger, this.#network);
-    await using sender = await openWallet({
-      network: ledger,
-      account: DEVNET_TEST_PHRASE,
-      store: memoryStore(),
-    });
     await using recipient = await openWallet({
-      network: this.#network,
+      network: this.network,
       account: this.#account,
       store: memoryStore(),
     });
     const idempotencyKey = crypto.randomUUID();
-    await this.#sandbox.eventually(() =>
-      sender.pay({ to: recipient.address, amount: MOB }, { idempotencyKey }),
-    );
+    await this.#sandbox.eventually(() => this.payFromLedger(recipient.address, MOB, idempotencyKey));
     this.#balance += MOB;
     await this.checkBalance();
+  }
+
+  /** Makes one attempt to pay from a funded account without Fog. Its wallet is new, so it fetches the recipient's report. */
+  async payFromLedger(to: Wallet["address"], amount: bigint, idempotencyKey: string): Promise<void> {
+    await using ledger = connectLedger(this.#site.network.ledger, this.network);
+    await using sender = await openWallet({
+      network: ledger,
+      account: DEVNET_TEST_PHRASE,
+      store: this.#senderStore,
+    });
+    await sender.pay({ to, amount }, { idempotencyKey });
   }
 
   /**
@@ -83,18 +87,18 @@ export class FogUser {
     const account = generateMnemonic();
     const amount = (this.#balance < MAX_SPENDABLE ? this.#balance : MAX_SPENDABLE) - MOB / 2n;
     await using sender = await openWallet({
-      network: this.#network,
+      network: this.network,
       account: this.#account,
       store: memoryStore(),
     });
-    await using recipient = await openWallet({ network: this.#network, account, store: memoryStore() });
+    await using recipient = await openWallet({ network: this.network, account, store: memoryStore() });
     const idempotencyKey = crypto.randomUUID();
     await this.#sandbox.eventually(() => sender.pay({ to: recipient.address, amount }, { idempotencyKey }));
     await this.#waitForBalance(account, amount);
   }
 
   #waitForBalance(account: string, expected: bigint): Promise<void> {
-    const network = this.#network;
+    const network = this.network;
     return this.#sandbox.eventually(async () => {
       await using wallet = await openWallet({ network, account, store: memoryStore() });
       const { total } = (await wallet.sync()).balance();
@@ -102,7 +106,7 @@ export class FogUser {
     });
   }
 
-  get #network(): Network {
+  get network(): Network {
     this.#description ??= parseNetwork(readFileSync(join(this.#site.directory, "wallets.json"), "utf8"));
     return this.#description;
   }

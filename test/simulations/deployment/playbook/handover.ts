@@ -1,7 +1,10 @@
 import { z } from "zod";
 
+export const PLAYBOOK_SCENARIOS = ["playbook", "patroni", "move"] as const;
+
 /** The resources that the launcher prepares outside the sandbox, and passes to its first process as JSON. */
 export const HANDOVER = z.object({
+  scenario: z.enum(PLAYBOOK_SCENARIOS),
   /** The directory for this run's files, which is visible on both sides. */
   directory: z.string(),
   /** The layer that `writeAdditions` wrote. */

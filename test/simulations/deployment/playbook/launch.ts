@@ -21,6 +21,7 @@ import { relay } from "./relay.ts";
 const PROGRAMS = ["debootstrap", "ansible-playbook", "apt-get", "ssh", "ip", "setpriv", "openssl", "curl"];
 
 export interface PlaybookOptions extends LaunchOptions {
+  readonly scenario: Handover["scenario"];
   /** The packed release. By default, the checkout is packed. */
   readonly tarball: string | undefined;
   readonly isKept: boolean;
@@ -36,7 +37,7 @@ export function findPlaybookObstacle(): string | undefined {
   return probe.status === 0 ? undefined : "this machine does not allow root to create namespaces";
 }
 
-/** Runs the playbook's scenario in a new sandbox. Throws if its preparation fails. */
+/** Runs one of the playbook's scenarios in a new sandbox. Throws if its preparation fails. */
 export async function runPlaybookScenario(options: PlaybookOptions): Promise<void> {
   options.print("  preparing the Debian root and the package, which can take several minutes");
   await buildDebianRoot(options.signal);
@@ -62,10 +63,10 @@ export async function runPlaybookScenario(options: PlaybookOptions): Promise<voi
   const cgroup = mkdtempSync(join(findOwnCgroup() ?? "", "playbook-"));
   resources.defer(() => eventually(() => removeCgroup(cgroup), { timeoutMs: 60_000 }));
 
-  const { isKept } = options;
+  const { scenario, isKept } = options;
   const pidFile = join(directory, "pid");
-  const handover: Handover = { directory, additions, tarball, cgroup, registries, pidFile, isKept };
-  await runInSandbox("playbook", options, { input: JSON.stringify(handover), isPrivileged: true, pidFile });
+  const handover: Handover = { scenario, directory, additions, tarball, cgroup, registries, pidFile, isKept };
+  await runInSandbox(scenario, options, { input: JSON.stringify(handover), isPrivileged: true, pidFile });
 }
 
 function pack(): string {

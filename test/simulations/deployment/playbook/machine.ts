@@ -2,7 +2,7 @@
  * A Debian machine with systemd as process 1. It shares the test machine's kernel, so `/sys` and `/proc/sys` are
  * read-only, `/dev` has no hardware, and it lacks the capabilities that change the kernel or the clock.
  */
-import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { type ChildProcess, execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,6 +15,7 @@ import { DEBIAN_ROOT } from "./base-root.ts";
 import type { Handover } from "./handover.ts";
 
 export const STORAGE_MOUNT = "/mnt/fog-backup";
+export const HOST_DIRECTORY = "/var/lib/mobilecoin-fog";
 
 const NPM_CACHE = join(PLAYBOOK_CACHE, "npm");
 const DROPPED_CAPABILITIES =
@@ -80,9 +81,14 @@ export class Machine {
     this.#disk = join(handover.directory, this.name);
   }
 
+  get isOn(): boolean {
+    return this.#running !== undefined;
+  }
+
   /** Cuts the power if the machine is running, boots it from its disk, and waits until it accepts SSH logins. */
   async boot(): Promise<void> {
     await this.powerOff();
+    this.#setLink("up");
     for (const directory of [this.#disk, NPM_CACHE]) mkdirSync(directory, { recursive: true });
     const { host, storage, publicKey } = this.#options;
     const cgroup = mkdtempSync(join(this.#handover.cgroup, `${this.name}-`));
@@ -125,6 +131,16 @@ export class Machine {
     await running.exit;
   }
 
+  /** Disconnects the machine, and then cuts its power. Its peers get no response, as when a real machine fails. */
+  async vanish(): Promise<void> {
+    this.#setLink("down");
+    await this.powerOff();
+  }
+
+  #setLink(state: "up" | "down"): void {
+    execFileSync("nsenter", [`--net=${this.#options.host.net}`, "ip", "link", "set", "eth0", state]);
+  }
+
   /** Suspends or resumes every process of the machine, as a hypervisor can. Throws if the machine is off. */
   setFrozen(isFrozen: boolean): void {
     if (this.#running === undefined) throw new Error(`the machine ${this.name} is off`);
@@ -142,5 +158,17 @@ export class Machine {
   async run(command: string): Promise<string> {
     const { stdout } = await promisify(execFile)("ssh", ["-n", this.name, command], { maxBuffer: 1 << 26 });
     return stdout.trim();
+  }
+
+  /** Writes a file that only root can read, and creates its directory. */
+  async write(path: string, contents: string): Promise<void> {
+    await this.run(
+      `echo ${Buffer.from(contents).toString("base64")} | base64 -d | install -D -m 600 /dev/stdin ${path}`,
+    );
+  }
+
+  /** Runs a statement without single quotes in this machine's PostgreSQL, and returns its output. */
+  query(sql: string, database = "postgres"): Promise<string> {
+    return this.run(`cd / && runuser -u postgres -- psql -XAtc '${sql}' ${database}`);
   }
 }

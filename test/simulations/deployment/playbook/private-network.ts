@@ -1,8 +1,9 @@
-import { execFileSync, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { openSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
+import { connect } from "node:net";
 import { join } from "node:path";
 import { DEVELOPMENT_CERTIFICATE_FILE, readAttestationRoot } from "@mobilecoin-ts/attestation/files";
 import { readNetworkPlan } from "@mobilecoin-ts/devnet/access";
@@ -32,13 +33,17 @@ export async function startPrivateNetwork(sandbox: Sandbox, directory: string): 
   spawn(process.execPath, [CLI, "devnet", ...flags], { stdio: ["ignore", log, log] }).on("exit", (status) =>
     sandbox.fail(new Error(`the devnet exited with status ${status}`)),
   );
-  await sandbox.eventually(() =>
-    execFileSync(process.execPath, [CLI, "devnet", "status", "--data-dir", dataDir], { stdio: "pipe" }),
-  );
+  // The devnet reports its status while it is still starting. It has written all of its files once its validator listens.
+  const { plan, node } = await sandbox.eventually(async () => {
+    const plan = readNetworkPlan(dataDir);
+    const [node] = plan.nodes;
+    if (node === undefined) throw new Error("the devnet has no validator");
+    const socket = connect(node.clientPort, "127.0.0.1");
+    await once(socket, "connect");
+    socket.destroy();
+    return { plan, node };
+  });
 
-  const plan = readNetworkPlan(dataDir);
-  const [node] = plan.nodes;
-  if (node === undefined) throw new Error("the devnet has no validator");
   const address = sandbox.network.addLocalAddress(["validator"]);
   await relay({ host: address, port: node.clientPort }, { host: "127.0.0.1", port: node.clientPort });
   const archive = createServer((request, response) => {

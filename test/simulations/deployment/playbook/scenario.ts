@@ -2,28 +2,24 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { z } from "zod";
 import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
 import { Ansible } from "./ansible.ts";
 import { checkTimelines } from "./archive.ts";
+import { listMoveChecks, listPatroniChecks } from "./external-database.ts";
 import { FogUser } from "./fog-user.ts";
 import type { Handover } from "./handover.ts";
+import { checkAlerts, checkLogs, repeatRun, waitForSilence, withoutChanges } from "./inspection.ts";
 import { keepSite } from "./keep.ts";
-import { type Machine, STORAGE_MOUNT } from "./machine.ts";
+import { HOST_DIRECTORY, type Machine, STORAGE_MOUNT } from "./machine.ts";
 import { createSite, type Site } from "./site.ts";
 
-const SERVICES = "mobilecoin-fog haproxy postgresql@15-main cron prometheus prometheus-alertmanager";
-const HOST_DIRECTORY = "/var/lib/mobilecoin-fog";
-const ALERTS = z.object({
-  data: z.object({
-    alerts: z.array(z.object({ labels: z.object({ alertname: z.string(), severity: z.string() }) })),
-  }),
-});
+const CHECKS = { playbook: listChecks, patroni: listPatroniChecks, move: listMoveChecks };
 
 /** Boots the machines, and returns the checks. If the site is kept for manual use, it never returns. */
 export async function playbookScenario(sandbox: Sandbox, handover: Handover): Promise<Checks> {
   const site = await sandbox.supervise(() => createSite(sandbox, handover));
-  return handover.isKept ? keepSite(site, handover.pidFile) : listChecks(sandbox, site);
+  if (handover.isKept) return keepSite(site, handover.pidFile);
+  return sandbox.supervise(() => CHECKS[handover.scenario](sandbox, site));
 }
 
 function listChecks(sandbox: Sandbox, site: Site): Checks {
@@ -33,20 +29,9 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
   let machines = [first, second];
   let secrets: Record<string, string> = {};
 
-  const withoutChanges = async (run: () => Promise<void>) => {
-    const before = await Promise.all(machines.map(describeMachine));
-    await run();
-    assert.deepEqual(await Promise.all(machines.map(describeMachine)), before);
-  };
-  const repeatRun = () =>
-    withoutChanges(async () => {
-      const changes = await ansible.complete();
-      assert.equal(changes, 0, `expected no change, got ${changes}: see ${ansible.logs.at(-1)}`);
-    });
-
   return Object.entries({
     "a run on blank machines without fog_create fails, and changes nothing": () =>
-      withoutChanges(() => ansible.expectRejection("add -e fog_create=true")),
+      withoutChanges(machines, () => ansible.expectRejection("add -e fog_create=true")),
 
     "fog_create takes Fog live": async () => {
       await ansible.complete("fog_create");
@@ -57,10 +42,10 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
 
     "each machine's alerts reach the webhook": () => checkAlerts(sandbox, site),
 
-    "a second run changes and restarts nothing": repeatRun,
+    "a second run changes and restarts nothing": () => repeatRun(ansible, machines),
 
     "fog_create is rejected once the Fog exists": () =>
-      withoutChanges(() => ansible.expectRejection("shows that a Fog exists", "fog_create")),
+      withoutChanges(machines, () => ansible.expectRejection("shows that a Fog exists", "fog_create")),
 
     "a blank second machine rejoins": async () => {
       await second.replace();
@@ -70,7 +55,7 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
 
     "the second machine does not continue without the confirmation, or while the first runs the database":
       () =>
-        withoutChanges(async () => {
+        withoutChanges(machines, async () => {
           await ansible.expectRejection("add -e fog_old_machines_are_off=true", "fog_continue_on=second");
           await ansible.expectRejection(
             "is running the database",
@@ -106,7 +91,7 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
       site.writeInventory(spare, second);
       await ansible.complete();
       await spare.run("test ! -e /var/lib/postgresql/15/main");
-      const rules = await query(second, "SELECT address FROM pg_hba_file_rules WHERE type = $$hostssl$$");
+      const rules = await second.query("SELECT address FROM pg_hba_file_rules WHERE type = $$hostssl$$");
       assert.deepEqual(rules.split("\n"), [spare.address, second.address]);
       await user.receive(1);
     },
@@ -131,9 +116,9 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
     "the frozen machine returns, cannot write to the archive, and stops its database and its host":
       async () => {
         second.setFrozen(false);
-        await query(second, "SELECT pg_stat_reset_shared($$archiver$$), txid_current(), pg_switch_wal()");
+        await second.query("SELECT pg_stat_reset_shared($$archiver$$), txid_current(), pg_switch_wal()");
         await sandbox.eventually(async () =>
-          assert.equal(await query(second, "SELECT failed_count > 0 FROM pg_stat_archiver"), "t"),
+          assert.equal(await second.query("SELECT failed_count > 0 FROM pg_stat_archiver"), "t"),
         );
         await assert.rejects(
           second.run(`runuser -u postgres -- sh ${STORAGE_MOUNT}/back-up.sh`),
@@ -153,7 +138,7 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
 
     "after both machines are lost, a rebuild without the confirmation is rejected": async () => {
       await Promise.all(machines.map((machine) => machine.replace()));
-      await withoutChanges(() =>
+      await withoutChanges(machines, () =>
         ansible.expectRejection("add -e fog_old_machines_are_off=true", "fog_rebuild"),
       );
     },
@@ -174,43 +159,9 @@ function listChecks(sandbox: Sandbox, site: Site): Checks {
       await user.spend();
     },
 
-    "a run after the rebuild changes and restarts nothing": repeatRun,
+    "a run after the rebuild changes and restarts nothing": () => repeatRun(ansible, machines),
 
     "Ansible printed no secret": () => checkLogs(ansible.logs, secrets),
-  });
-}
-
-/** Returns lines that differ after a service restarts, or after a change to a setting, a package or a host's backup. */
-async function describeMachine(machine: Machine): Promise<string[]> {
-  const listing = await machine.run(`set -e
-    systemctl show --property Id,InvocationID ${SERVICES}
-    find /etc /usr/local/bin /var/lib/dpkg/status ! -type d -printf '%p %C@\\n'
-    find ${STORAGE_MOUNT} -mindepth 1 -maxdepth 1 -printf '%p %T@\\n'
-    [ ! -d ${HOST_DIRECTORY} ] || stat --format '%n %y' ${HOST_DIRECTORY}/fog.toml`);
-  return listing.split("\n");
-}
-
-async function checkAlerts(sandbox: Sandbox, { first, second, directory }: Site): Promise<void> {
-  const alerts = new Map([first, second].map((machine) => [machine, `TestFrom_${machine.name}`]));
-  for (const [machine, alert] of alerts) {
-    await machine.run(`amtool --alertmanager.url=http://127.0.0.1:9093 alert add ${alert}`);
-  }
-  await sandbox.eventually(() => {
-    const received = readFileSync(join(directory, "alerts.log"), "utf8");
-    for (const alert of alerts.values()) assert.ok(received.includes(alert), `${alert} has not arrived`);
-  });
-}
-
-/** Waits until no alert is firing or pending, except for those that page no one, such as the heartbeat. */
-function waitForSilence(sandbox: Sandbox, machines: readonly Machine[]): Promise<void> {
-  return sandbox.eventually(async () => {
-    for (const machine of machines) {
-      const { data } = ALERTS.parse(JSON.parse(await machine.run("curl -fsS 127.0.0.1:9090/api/v1/alerts")));
-      const names = data.alerts
-        .filter(({ labels }) => labels.severity !== "none")
-        .map(({ labels }) => labels.alertname);
-      assert.ok(names.length === 0, `${machine.name} has the alerts ${names.join(", ")}`);
-    }
   });
 }
 
@@ -225,15 +176,11 @@ function waitForRetirement(sandbox: Sandbox, machine: Machine): Promise<void> {
   });
 }
 
-function query(machine: Machine, sql: string): Promise<string> {
-  return machine.run(`cd / && runuser -u postgres -- psql -XAtc '${sql}'`);
-}
-
 /** Waits until every earlier commit is archived. It forces no WAL switch, because a real outage would not. */
 async function waitForArchive(sandbox: Sandbox, machine: Machine): Promise<void> {
-  const current = await query(machine, "SELECT pg_walfile_name(pg_current_wal_insert_lsn())");
+  const current = await machine.query("SELECT pg_walfile_name(pg_current_wal_insert_lsn())");
   await sandbox.eventually(async () => {
-    const archived = await query(machine, "SELECT last_archived_wal FROM pg_stat_archiver");
+    const archived = await machine.query("SELECT last_archived_wal FROM pg_stat_archiver");
     assert.ok(archived >= current, `expected ${current} to be archived, got ${archived}`);
   });
 }
@@ -253,13 +200,4 @@ async function readSecrets(
     "TLS key": readFileSync(join(directory, "privkey.pem"), "utf8").split("\n")[1] ?? "",
     webhook: webhookSecret,
   };
-}
-
-function checkLogs(logs: readonly string[], secrets: Readonly<Record<string, string>>): void {
-  const leaks = logs.flatMap((log) => {
-    const output = readFileSync(log, "utf8");
-    const names = Object.entries(secrets).filter(([, secret]) => output.includes(secret));
-    return names.map(([name]) => `${log} has the ${name}`);
-  });
-  assert.deepEqual(leaks, []);
 }

@@ -26,7 +26,12 @@ export interface Site {
   readonly spare: Machine;
   /** Rewrites the inventory with these machines. */
   writeInventory(first: Machine, second: Machine): void;
-  pointDomainAt(machine: Machine): void;
+  /** Rewrites the inventory with these settings, in addition to the others. */
+  changeSettings(settings: Readonly<Record<string, unknown>>): void;
+  /** Gives the domain one record for each machine. */
+  pointDomainAt(...machines: Machine[]): void;
+  /** Returns another machine, which is off. */
+  addMachine(name: string): Promise<Machine>;
   readonly storage: string;
   readonly network: PrivateNetwork;
   /** The directories to which the playbook moves the root key. */
@@ -65,7 +70,11 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
   const first = await addMachine("first");
   const second = await addMachine("second");
   const spare = await addMachine("spare");
-  const pointDomainAt = ({ address }: Machine) => sandbox.network.moveName(DOMAIN, address);
+  const pointDomainAt = (...machines: Machine[]) =>
+    sandbox.network.moveName(
+      DOMAIN,
+      machines.map(({ address }) => address),
+    );
   pointDomainAt(first);
   await Promise.all([first.boot(), second.boot()]);
 
@@ -86,9 +95,14 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
     fog_tls_ca: join(directory, "ca.pem"),
     fog_install_node: false,
   };
-  const writeInventory = (asFirst: Machine, asSecond: Machine) => {
-    const hosts = { first: describe(asFirst), second: describe(asSecond) };
+  const hosts = {};
+  const changeSettings = (settings: object) => {
+    Object.assign(vars, settings);
     writeFileSync(join(directory, "inventory.yaml"), stringify({ all: { hosts, vars } }));
+  };
+  const writeInventory = (asFirst: Machine, asSecond: Machine) => {
+    Object.assign(hosts, { first: describe(asFirst), second: describe(asSecond) });
+    changeSettings({});
   };
   writeInventory(first, second);
 
@@ -107,7 +121,9 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
     second,
     spare,
     writeInventory,
+    changeSettings,
     pointDomainAt,
+    addMachine,
     storage,
     network,
     keyDestinations,
@@ -134,13 +150,27 @@ function configureSsh(directory: string): string {
 
 /** Creates a CA and the domain's certificate, and makes this process trust only that CA. */
 function createCertificates(directory: string): void {
-  const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90";
-  const openssl = (flags: string) =>
-    execFileSync("openssl", `${request} ${flags}`.split(/\s+/), { cwd: directory, stdio: "pipe" });
-  openssl("-subj /CN=test-ca -keyout ca.key -out ca.pem");
-  openssl(`-subj /CN=${DOMAIN} -keyout privkey.pem -out fullchain.pem -CA ca.pem -CAkey ca.key
-    -addext subjectAltName=DNS:${DOMAIN} -addext basicConstraints=CA:FALSE`);
+  requestCertificate(directory, "-subj /CN=test-ca -keyout ca.key -out ca.pem");
+  const { certificate, key } = issueCertificate(directory, DOMAIN);
+  writeFileSync(join(directory, "fullchain.pem"), certificate);
+  writeFileSync(join(directory, "privkey.pem"), key, { mode: 0o600 });
   setDefaultCACertificates([readFileSync(join(directory, "ca.pem"), "utf8")]);
+}
+
+/** Returns a server's certificate and key, from the CA in the operator's directory. */
+export function issueCertificate(directory: string, name: string): { certificate: string; key: string } {
+  requestCertificate(
+    directory,
+    `-subj /CN=${name} -keyout ${name}.key -out ${name}.pem -CA ca.pem -CAkey ca.key
+    -addext subjectAltName=DNS:${name} -addext basicConstraints=CA:FALSE`,
+  );
+  const read = (extension: string) => readFileSync(join(directory, `${name}.${extension}`), "utf8");
+  return { certificate: read("pem"), key: read("key") };
+}
+
+function requestCertificate(directory: string, flags: string): void {
+  const request = "req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90";
+  execFileSync("openssl", `${request} ${flags}`.split(/\s+/), { cwd: directory, stdio: "pipe" });
 }
 
 /** Starts a server that appends each notification to `file`, and returns its URL. */

@@ -12,7 +12,7 @@ const print = (line: string) => process.stdout.write(`${line}\n`);
 // Do not outlive a launcher that was killed.
 process.stdin.on("end", () => process.exit(1)).resume();
 
-const handover = name === "playbook" ? HANDOVER.parse(JSON.parse(input)) : undefined;
+const handover = input === "" ? undefined : HANDOVER.parse(JSON.parse(input));
 // Several copies of the playbook's scenario can run concurrently, so each has its own logs.
 const sandbox = new Sandbox(basename(handover?.directory ?? name), deploy, directory);
 const scenario = name === "kubernetes" ? kubernetesScenario : systemdScenario;

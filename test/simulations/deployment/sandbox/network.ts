@@ -36,11 +36,12 @@ export class Network {
     return address;
   }
 
-  /** Makes a name resolve to another address. */
-  moveName(name: string, address: string): void {
+  /** Makes a name resolve to other addresses. */
+  moveName(name: string, addresses: readonly string[]): void {
     const lines = readFileSync(this.hostsFile, "utf8").split("\n");
     const others = lines.filter((line) => !line.endsWith(` ${name}`));
-    writeFileSync(this.hostsFile, `${others.join("\n")}${address} ${name}\n`);
+    const records = addresses.map((address) => `${address} ${name}\n`);
+    writeFileSync(this.hostsFile, `${others.join("\n")}${records.join("")}`);
   }
 
   /** Creates a host, and connects it to the bridge. The names resolve to its address. */
