@@ -3,10 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { DEVNET_TEST_PHRASE } from "@mobilecoin-ts/devnet/access";
-import { memoryStore, type Network, openWallet, parseNetwork, type Wallet } from "@mobilecoin-ts/sdk";
+import { memoryStore, type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import type { Sandbox } from "../sandbox/sandbox.ts";
 import type { Site } from "./site.ts";
+
+export type Wallet = Awaited<ReturnType<typeof openWallet>>;
 
 const MOB = 1_000_000_000_000n;
 /** A transaction has at most 16 inputs, and each of the user's outputs is 1 MOB. */

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { generateMnemonic } from "@mobilecoin-ts/account";
-import { memoryStore, openWallet, type Wallet } from "@mobilecoin-ts/sdk";
+import { memoryStore, openWallet } from "@mobilecoin-ts/sdk";
 import type { Sandbox } from "../sandbox/sandbox.ts";
-import type { FogUser } from "./fog-user.ts";
+import type { FogUser, Wallet } from "./fog-user.ts";
 
 const MOB = 1_000_000_000_000n;
 const AMOUNT = MOB / 100n;
