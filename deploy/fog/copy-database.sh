@@ -5,10 +5,11 @@
 set -eu
 cd /
 read -r url
-# Other users can see a command's arguments, and PostgreSQL 15's clients do not know sslrootcert=system.
+# Other users can see a command's arguments, and PostgreSQL 15's clients know neither sslrootcert=system nor load_balance_hosts.
 PGPASSWORD=$(printf %s "$url" | python3 -c 'import sys, urllib.parse as p; print(p.unquote(p.urlsplit(sys.stdin.read()).password))')
 export PGPASSWORD
-target=$(printf %s "$url" | sed -E 's|:[^:@/]*@|@|; s|sslrootcert=system|sslrootcert=/etc/ssl/certs/ca-certificates.crt|')
+target=$(printf %s "$url" | sed -E 's|:[^:@/]*@|@|; s|sslrootcert=system|sslrootcert=/etc/ssl/certs/ca-certificates.crt|
+  s|&load_balance_hosts=[^&]*||; s|[?]load_balance_hosts=[^&]*&|?|')
 dump=/var/lib/postgresql/fog-move.dump
 flags='--no-psqlrc --quiet --no-align --tuples-only --set ON_ERROR_STOP=1'
 # shellcheck disable=SC2086 # The flags are separate words.
@@ -27,6 +28,8 @@ END
 
 systemctl start postgresql@15-main
 trap 'rm -f $dump; echo "ALTER ROLE fog LOGIN" | query_old' EXIT
+# A signal would skip that trap.
+trap 'exit 1' HUP INT TERM
 echo 'ALTER ROLE fog NOLOGIN' | query_old
 # Unlike pg_terminate_backend, a restart also ends a login that is in progress.
 systemctl restart postgresql@15-main

@@ -25,7 +25,7 @@ TIMEOUT_SECONDS = 10
 SSL_REQUEST = 80877103
 PROTOCOL_VERSION = 3 << 16
 SERVER = r"(?:[\w.-]+|\[[0-9a-fA-F:.]+\])(?::\d{1,5})?"
-URL = re.compile(rf"postgres(?:ql)?://([^:@/?]+):([^@/?]+)@({SERVER}(?:,{SERVER})*)/([^:@/?&=]+)\?([^@?]*)", re.ASCII)
+URL = re.compile(rf"postgres(?:ql)?://([^:@/?]+):([^:@/?\[\]]+)@({SERVER}(?:,{SERVER})*)/([^:@/?&=]+)\?([^@?]*)", re.ASCII)
 # Any other parameter could lead the hosts to another server, or through another login, than this check.
 PARAMETERS = [
     "application_name",

@@ -95,7 +95,8 @@ describe.runIf(hasAnsible && hasPostgres() && process.platform === "linux")("an 
     expect(await database.check({ fog_database_ca: otherCa })).toContain("is not trusted");
     expect(await database.check({ fog_database_ca: undefined })).toContain("is not trusted");
     expect(await check(url.replace("word@", "@"))).toContain("password authentication failed");
-    expect(await check(url.replace("%40", "@"))).toContain("Percent-encode");
+    for (const character of "@:[]")
+      expect(await check(url.replace("%40", character))).toContain("Percent-encode");
     expect(await check(`${url}&sslmode=verify-full`)).toContain("repeated or unsupported");
     expect(await check(`${url}&target_session_attrs=any`)).toContain("must use the primary");
 
