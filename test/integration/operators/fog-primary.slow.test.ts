@@ -290,7 +290,7 @@ test.runIf(process.platform === "linux")(
     using machine = new ScriptedMachine({});
     const file = "var/lib/mobilecoin-fog/fog.toml";
     const format = (address: string, mode: string) =>
-      `archives = ["http://a@10.0.0.11:80/"]\ndatabase = "postgres://fog:ab@${address}:5432/fog?sslmode=${mode}&sslrootcert=/etc/mobilecoin/database.pem"\n`;
+      `archives = ["http://a@10.0.0.11:80/"]\ndatabase = "postgres://fog:ab@${address}:5432/fog?sslmode=${mode}&sslrootcert=${machine.locate("etc/mobilecoin/database.pem")}"\n`;
     const use = (address: string) => machine.run(["deploy/fog/use-database.sh", address]).stdout;
     machine.write(file, format("10.0.0.11", "verify-full"));
     expect(use("10.0.0.11")).toBe("unchanged\n");
