@@ -69,7 +69,8 @@ async function createSite() {
         enclaveIds: { ingest: enclaveId, view, ledger: "ledger" },
         async startPreviousServer({ enclave, stateFile, localNodeId }) {
           if (!upgrade.isInstalled) throw new Error("it is not installed");
-          const previous = await cluster.start(localNodeId, {
+          const previous = await cluster.start(name, {
+            localNodeId,
             stateFile,
             enclave: cluster.site(name + enclave),
             automaticFailover: true,
