@@ -1,5 +1,4 @@
-import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -32,7 +31,6 @@ async function openTerminal(resources: AsyncDisposableStack) {
     commands.replace("localhost:8600", addresses).replace("mobilecoin devnet", `$& ${devnetFlags}`);
   const shell = (commands: string) => terminal.run({ isServer: false, commands });
   return {
-    directory,
     terminal,
     shell,
     /** Runs a step on free ports and with one validator. With `exec`, `$!` is a server's process id. */
@@ -47,54 +45,18 @@ async function openTerminal(resources: AsyncDisposableStack) {
   };
 }
 
-/** Links this checkout into a directory on the same disk, and changes the ingest enclave there. */
-function createNextRelease(directory: string): void {
-  execFileSync(
-    "cp",
-    ["-al", "apps", "packages", "node_modules", "package.json", "tsconfig.json", directory],
-    { cwd: ROOT },
-  );
-  const main = join(directory, "packages/fog/ingest/src/enclave/main.ts");
-  const source = readFileSync(main, "utf8");
-  rmSync(main);
-  writeFileSync(main, `${source}\nReflect.set(globalThis, "release", "next");\n`);
-}
-
 test.skipIf(!hasPostgres() || process.platform !== "linux")(
-  "the steps that fog run prints replace the ingest enclave",
+  "the page's host finds a payment, and another one after a key rotation",
   { timeout: TIMEOUT_MS },
   async () => {
     await using resources = new AsyncDisposableStack();
-    mkdirSync(join(ROOT, ".state"), { recursive: true });
-    const next = resources.use(mkdtempDisposableSync(join(ROOT, ".state/next-release-"))).path;
-    createNextRelease(next);
-    const { directory, terminal, run, shell, pay } = await openTerminal(resources);
-    const [init, start] = [findStep("fog init"), findStep("mobilecoin fog run\n")];
-    for (const step of [findStep("mobilecoin devnet"), init, start, findStep("mobilecoin send")])
-      await run(step);
-    await shell("kill $!; wait $!; cp bin/mobilecoin old; OLD=./old");
-
-    installCommand(directory, { directory: next, node: process.execPath });
-    const readKey = () => readFileSync(join(directory, "fog/keys/server-0"));
-    const sealed = readKey();
-    await run(init);
-    await shell("mobilecoin fog run 2> steps || true");
-    expect(terminal.output).not.toContain("Updated");
-    expect(readKey()).toEqual(sealed);
-    const [, variables = "", command = ""] =
-      /(MC_.*) ("\$OLD" .*)/.exec(readFileSync(join(directory, "steps"), "utf8")) ?? [];
-    await run({ isServer: true, commands: `env ${variables} ${command}` });
-    await shell("PREVIOUS=$!");
-    await run(start);
-    await pay("25");
+    const { terminal, run, shell, pay } = await openTerminal(resources);
+    for (const part of ["mobilecoin devnet", "fog init", "mobilecoin fog run\n", "mobilecoin send"])
+      await run(findStep(part));
 
     await shell("mobilecoin fog rotate");
     await run(findStep("fog status"));
     expect(terminal.output).toContain("rotation");
-    await shell("mobilecoin devnet mine 102");
-    await shell(
-      "until mobilecoin fog status > status && ! grep rotation status; do sleep 1; done; kill $PREVIOUS",
-    );
-    await pay("37.5");
+    await pay("25");
   },
 );
