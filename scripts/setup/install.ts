@@ -61,9 +61,8 @@ export async function install(root: string, needsDev: boolean, signal: AbortSign
   const { isOk } = await runCommand(npmCommand(root, args), signal);
   if (!isOk) {
     throw new Error(
-      "failed to install packages; see npm's error above. Common causes are no connection to the package registry, " +
-        "a proxy that npm is not configured for (npm config set proxy), or a full disk. Fix the problem and run " +
-        "the command again.",
+      "failed to install packages; see npm's error above. Check that the package registry is reachable, that npm " +
+        "knows your proxy (npm config set proxy), and that the disk has free space. Then run the command again.",
     );
   }
   writeFileSync(stamp, wanted);
