@@ -8,6 +8,8 @@
 #                                                                            restores the database on a blank machine
 #   ansible-playbook -i inventory.yaml playbook.yaml -e fog_move_database=true
 #                                                                            moves the built-in database to fog_database_url
+#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_switch_enclaves=true
+#                                                                            switches to the new enclaves that an ordinary run has prepared
 #
 # Any run can be interrupted and repeated. With --check, it only checks the preconditions.
 - name: Choose the machines
@@ -49,6 +51,37 @@
       changed_when: false
       when: inventory_hostname == fog_database_machine
 
+- name: Prepare an upgrade to new enclaves
+  hosts: fog_hosts
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  environment: "{{ fog_environment }}"
+  tasks:
+    - name: Require every machine
+      ansible.builtin.import_tasks: playbook/require-machines.yaml
+    - name: Skip this play in any other run
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode or fog_upgrade_stage != "prepare"
+    - name: Install the release, and let wallets trust it
+      ansible.builtin.import_tasks: playbook/prepare-upgrade.yaml
+
+- name: Switch one machine at a time to the new enclaves
+  hosts: fog_database_hosts:fog_hosts
+  serial: 1
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  environment: "{{ fog_environment }}"
+  tasks:
+    - name: Require every machine
+      ansible.builtin.import_tasks: playbook/require-machines.yaml
+    - name: Skip this play in any other run
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode or fog_upgrade_stage != "switch"
+    - name: Switch the release
+      ansible.builtin.import_tasks: playbook/switch-release.yaml
+
 - name: Install the software
   hosts: fog_hosts
   gather_facts: false
@@ -58,9 +91,9 @@
   tasks:
     - name: Require every machine
       ansible.builtin.import_tasks: playbook/require-machines.yaml
-    - name: Stop after the checks
+    - name: Stop after the checks or the preparation of an upgrade
       ansible.builtin.meta: end_play
-      when: ansible_check_mode
+      when: fog_skips_setup
     - name: Install the release
       ansible.builtin.import_tasks: playbook/install-software.yaml
     - name: Prepare the machine to run the database
@@ -80,9 +113,9 @@
   tasks:
     - name: Require every machine
       ansible.builtin.import_tasks: playbook/require-machines.yaml
-    - name: Stop after the checks
+    - name: Stop after the checks or the preparation of an upgrade
       ansible.builtin.meta: end_play
-      when: ansible_check_mode
+      when: fog_skips_setup
     - name: Restore the host's directory and files
       ansible.builtin.command:
         argv: [mobilecoin, fog, restore-host, "{{ fog_host_backup }}"]
@@ -113,10 +146,25 @@
       ansible.builtin.import_tasks: playbook/require-machines.yaml
     - name: Rescan the lost blocks
       ansible.builtin.import_tasks: playbook/resume-fog.yaml
-      when: fog_restores_database and not ansible_check_mode
+      when: fog_restores_database and not fog_skips_setup
     - name: Remove the lost hosts
       ansible.builtin.import_tasks: playbook/remove-lost-hosts.yaml
-      when: inventory_hostname == fog_database_machine and not ansible_check_mode
+      when: inventory_hostname == fog_database_machine and not fog_skips_setup
+
+- name: Rotate the key once both hosts have switched
+  hosts: fog_hosts
+  gather_facts: false
+  any_errors_fatal: true
+  vars_files: [playbook/vars.yaml]
+  environment: "{{ fog_environment }}"
+  tasks:
+    - name: Require every machine
+      ansible.builtin.import_tasks: playbook/require-machines.yaml
+    - name: Skip this play in any other run
+      ansible.builtin.meta: end_play
+      when: ansible_check_mode or fog_upgrade_stage != "switch"
+    - name: Rotate the ingress key
+      ansible.builtin.import_tasks: playbook/rotate-key.yaml
 
 - name: Finish one machine at a time
   hosts: fog_database_hosts:fog_hosts
@@ -128,9 +176,9 @@
   tasks:
     - name: Require every machine
       ansible.builtin.import_tasks: playbook/require-machines.yaml
-    - name: Stop after the checks
+    - name: Stop after the checks or the preparation of an upgrade
       ansible.builtin.meta: end_play
-      when: ansible_check_mode
+      when: fog_skips_setup
     - name: Apply changes, back up the host and turn on its alerts
       ansible.builtin.import_tasks: playbook/finish-host.yaml
 
@@ -149,7 +197,7 @@
       until: fog_status.rc == 0
       retries: 6
       delay: 10
-      when: not ansible_check_mode
+      when: not fog_skips_setup
     - name: Check that Certbot will renew the TLS certificate
       ansible.builtin.fail:
         msg: >-

@@ -163,9 +163,6 @@
   vars:
     is_restored: "{{ fog_procedure == 'rebuild' and fog_machine.has_backup and not fog_machine.has_host }}"
     has_settings: "{{ fog_machine.has_host or is_restored }}"
-    locks: >-
-      {{ [fog_machine.installed_enclaves, fog_machine.backed_up_enclaves if is_restored else ""]
-         | select | map("b64decode") | map("from_json") | list + [fog_package_lock.stdout | from_json] }}
   ansible.builtin.assert:
     that: item.holds
     fail_msg: "{{ item.problem }} Nothing was changed."
@@ -190,13 +187,9 @@
       problem: >-
         fog_archives or fog_pccs_url differs from the host's fog.toml, which the playbook never rewrites. First change archives or
         pccs_url in {{ fog_host_directory }}/fog.toml on each machine. A rebuild needs the values in its backup.
-    - subject: enclaves
-      holds: >-
-        {{ [locks | map(attribute="bundles.fog-ingest.sha256"), locks | map(attribute="bundles.fog-view.sha256"),
-            locks | map(attribute="bundles.fog-ledger.sha256")] | map("unique") | map("length") | max == 1 }}
-      problem: >-
-        The package has other enclaves than this host or its backup, so wallets would reject them. Use the package that the host ran,
-        and follow "Upgrade" in docs/operators/fog-maintenance.md.
+
+- name: Choose the stage of an upgrade
+  ansible.builtin.import_tasks: choose-upgrade.yaml
 
 # A recovery must not wait for an upgrade, so the next ordinary run reports it. A blank machine gets the latest release.
 - name: Check that Node.js has no known remote crash

@@ -81,3 +81,5 @@ read_config | grep -E '^ *(archives|")' | report_text archives
 report requires_tokens test -n "$(read_setting client_secret_file)"
 read_installed_enclaves | report_text installed_enclaves
 read_backup enclaves.lock.json | report_text backed_up_enclaves
+{ cat $state/prepared-enclaves.json 2>/dev/null || true; } | report_text prepared_enclaves
+report is_switching test -f $state/switching

@@ -1,5 +1,5 @@
 - name: Copy the private network's description
-  ansible.builtin.copy: { src: "{{ fog_network }}", dest: /etc/mobilecoin/network.json, mode: "0644" }
+  ansible.builtin.copy: { src: "{{ fog_network }}", dest: "{{ fog_network_copy }}", mode: "0644" }
   when: not fog_has_preset
 
 - name: Look for the host
@@ -20,7 +20,7 @@
 # On an existing host, fog init changes only the descriptions of the network, and rejects any other difference.
 - name: Apply the network's description
   ansible.builtin.command:
-    cmd: "{{ fog_if_changed }} network {{ script | quote }} /etc/mobilecoin/network.json"
+    cmd: "{{ fog_if_changed }} network {{ script | quote }} {{ fog_network_copy }}"
   vars:
     script: test -f {{ fog_host_directory }}/fog.toml; {{ fog_command }} init {{ fog_network_flags }}
   register: fog_step

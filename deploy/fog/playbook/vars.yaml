@@ -24,6 +24,7 @@ fog_known_settings:
   - fog_provider_guarantees_commits
   - fog_rebuild
   - fog_require_tokens
+  - fog_switch_enclaves
   - fog_tls_ca
   - fog_tls_certificate
   - fog_tls_key
@@ -37,6 +38,8 @@ fog_settings_file: "{{ fog_state_directory }}/fog.env"
 fog_claim_file: /etc/mobilecoin/primary/claim
 fog_ca_file: /usr/local/share/ca-certificates/fog.crt
 fog_database_ca_file: /etc/mobilecoin/database-ca.pem
+fog_network_copy: /etc/mobilecoin/network.json
+fog_enclaves_directory: /etc/mobilecoin/enclaves
 fog_root_key: "{{ fog_host_directory }}/certificates/root.key"
 fog_signing_key: /root/.config/gramine/enclave-key.pem
 
@@ -45,6 +48,9 @@ fog_has_preset: "{{ fog_network in ['mainnet', 'testnet'] }}"
 fog_wants_creation: "{{ fog_create | default(false) | bool }}"
 fog_wants_rebuild: "{{ fog_rebuild | default(false) | bool }}"
 fog_wants_move: "{{ fog_move_database | default(false) | bool }}"
+fog_wants_switch: "{{ fog_switch_enclaves | default(false) | bool }}"
+# The first run of an upgrade leaves the running hosts alone.
+fog_skips_setup: "{{ ansible_check_mode or fog_upgrade_stage == 'prepare' }}"
 fog_has_confirmation: "{{ fog_old_machines_are_off | default(false) | bool }}"
 fog_is_alone: "{{ fog_continue_on is defined }}"
 # The names of this run's machines. Either one can have the database, and choose-procedure.yaml sets fog_database_machine.
@@ -62,6 +68,9 @@ fog_complete_database_url: >-
      ~ ("" if "target_session_attrs=" in fog_database_url else "&target_session_attrs=read-write")
      ~ ("" if "sslrootcert=" in fog_database_url else "&sslrootcert=" ~ (fog_database_ca_file if fog_database_ca is defined else "system")) }}
 
+fog_enclave_names: [fog-ingest, fog-view, fog-ledger]
+# The subdirectory of fog_enclaves_directory with the package's signed enclaves. Its name is the same on both machines.
+fog_next_set: release-{{ (fog_package_lock.stdout | hash("sha256"))[:12] }}
 # The number of outputs for which new enclaves are signed, and the enclave memory that they need.
 fog_signed_outputs: 12582912
 fog_enclave_memory_bytes: 51539607552
@@ -83,7 +92,7 @@ fog_verify_certificate: >-
   openssl verify -verify_hostname {{ fog_domain }} -untrusted /etc/mobilecoin/tls/fullchain.pem /etc/mobilecoin/tls/fullchain.pem
 fog_address_flags: --listen {{ fog_private_address }}:8443 --peer-address {{ fog_private_address }}:8090
 fog_network_flags: >-
-  --url fog://{{ fog_domain }} --network {{ fog_network if fog_has_preset else "/etc/mobilecoin/network.json" }}
+  --url fog://{{ fog_domain }} --network {{ fog_network if fog_has_preset else fog_network_copy }}
   {{ ("--archives " ~ (fog_archives | map("quote") | join(" "))) if fog_archives is defined else "" }}
 # The files whose changes need a restart of the host.
 fog_service_inputs: >-

@@ -44,6 +44,8 @@ const BLANK = {
   pccs_url: encode("https://pccs.test/"),
   installed_enclaves: "",
   backed_up_enclaves: "",
+  prepared_enclaves: "",
+  is_switching: false,
   node_version: "",
 };
 type Machine = Partial<typeof BLANK & { peer_address: string }>;
@@ -83,7 +85,11 @@ async function decide(first: Machine, second: Machine, variables: object): Promi
   };
   const tasks = [
     { import_tasks: join(PLAYBOOK, "choose-procedure.yaml") },
-    { debug: { msg: "Decided: {{ fog_procedure }} on {{ fog_database_machine }}" } },
+    {
+      debug: {
+        msg: "Decided: {{ fog_procedure }} on {{ fog_database_machine }}{{ (' to ' ~ fog_upgrade_stage) if fog_upgrade_stage != 'none' else '' }}",
+      },
+    },
   ];
   const play = {
     hosts: "fog_continue_on" in variables ? variables.fog_continue_on : "all",
@@ -205,13 +211,6 @@ test.for<[string, Machine, Machine, object, string]>([
     REBUILD,
     "other enclaves",
   ],
-  [
-    "a release with other enclaves",
-    FIRST,
-    { ...HOST, installed_enclaves: changeEnclave("fog-ledger") },
-    {},
-    "other enclaves",
-  ],
   ["a first machine without its database", HOST, HOST, {}, "lost its database"],
   ["a creation on an old Node.js", OLD_NODE, {}, CREATE, "Node.js 26.9.0 lets any client crash"],
   ["an update on an old Node.js", FIRST, { ...HOST, ...OLD_NODE }, {}, `at least ${FIRST_SAFE_NODE}`],
@@ -314,4 +313,40 @@ test.for<[string, Machine, Machine, object, string]>([
 ])("with an external database, %s", async ([, first, second, variables, result], { skip }) => {
   skip(!hasAnsible, "needs Ansible");
   expect(await decide(first, second, variables)).toContain(result);
+});
+
+const OUTDATED: Machine = { installed_enclaves: changeEnclave("fog-ledger") };
+const PREPARED: Machine = { ...OUTDATED, prepared_enclaves: encode(LOCK) };
+const SWITCHED: Machine = { prepared_enclaves: encode(LOCK), is_switching: true };
+const OTHER_NODE: Machine = {
+  installed_enclaves: encode(LOCK.replaceAll(/"securityVersion": \d+/g, '"securityVersion": 1')),
+};
+const SWITCH = { fog_switch_enclaves: "true" };
+
+test.for<[string, Machine, Machine, object, string]>([
+  ["is prepared by an ordinary run", {}, OUTDATED, {}, "update on first to prepare"],
+  ["is needed on SGX if only the security version differs", OTHER_NODE, OTHER_NODE, {}, "to prepare"],
+  ["does not switch without the confirmation", PREPARED, PREPARED, {}, "to prepare"],
+  ["switches once both machines are prepared", PREPARED, PREPARED, SWITCH, "update on first to switch"],
+  [
+    "does not switch while a machine is unprepared",
+    PREPARED,
+    OUTDATED,
+    SWITCH,
+    "without fog_switch_enclaves first",
+  ],
+  [
+    "does not switch to another package than the prepared one",
+    PREPARED,
+    { ...OUTDATED, prepared_enclaves: changeEnclave("fog-view") },
+    SWITCH,
+    "without fog_switch_enclaves first",
+  ],
+  ["continues an interrupted switch", SWITCHED, SWITCHED, SWITCH, "to switch"],
+  ["needs the confirmation again after an interruption", SWITCHED, PREPARED, {}, "To finish it"],
+  ["is not part of a recovery", {}, PREPARED, CONTINUE, "only an ordinary run"],
+  ["waits for a blank machine to join", PREPARED, BLANK, SWITCH, "only an ordinary run"],
+])("an upgrade to new enclaves %s", async ([, first, second, variables, result], { skip }) => {
+  skip(!hasAnsible, "needs Ansible");
+  expect(await decide({ ...FIRST, ...first }, { ...HOST, ...second }, variables)).toContain(result);
 });

@@ -12,6 +12,7 @@ type Variable =
   | "fog_create"
   | "fog_rebuild"
   | "fog_move_database"
+  | "fog_switch_enclaves"
   | "fog_old_machines_are_off"
   | `fog_continue_on=${"first" | "second"}`;
 

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import type { Checks, Sandbox } from "../sandbox/sandbox.ts";
 import { Ansible } from "./ansible.ts";
+import { listUpgradeChecks } from "./enclave-upgrade.ts";
 import { FogUser } from "./fog-user.ts";
 import { checkAlerts, checkLogs, repeatRun, withoutChanges } from "./inspection.ts";
 import { type Machine, STORAGE_MOUNT } from "./machine.ts";
@@ -65,6 +66,10 @@ export async function listPatroniChecks(sandbox: Sandbox, site: Site): Promise<C
     "each machine's alerts reach the webhook": () => checkAlerts(sandbox, site),
 
     "a second run changes and restarts nothing": () => repeatRun(ansible, machines),
+
+    ...Object.fromEntries(
+      listUpgradeChecks(sandbox, { site, machines, ansible, user, whilePaying: expectShortOutage }),
+    ),
 
     "Ansible printed no secret": () => checkLogs(ansible.logs, listSecrets(patroni)),
   });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { generateMnemonic } from "@mobilecoin-ts/account";
-import { DEVNET_TEST_PHRASE } from "@mobilecoin-ts/devnet/access";
+import { DEVNET_TEST_PHRASE, devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { memoryStore, type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import type { Sandbox } from "../sandbox/sandbox.ts";
@@ -14,7 +14,7 @@ const MOB = 1_000_000_000_000n;
 /** A transaction has at most 16 inputs, and each of the user's outputs is 1 MOB. */
 const MAX_SPENDABLE = 16n * MOB;
 
-/** A user who keeps only a recovery phrase and the first `wallets.json`, and opens a new wallet for each step. */
+/** A user who keeps only a recovery phrase and a published `wallets.json`, and opens a new wallet for each step. */
 export class FogUser {
   readonly #sandbox: Sandbox;
   readonly #site: Site;
@@ -106,6 +106,24 @@ export class FogUser {
       const { total } = (await wallet.sync()).balance();
       assert.equal(total, expected, `expected a balance of ${expected} picoMOB, got ${total}`);
     });
+  }
+
+  /** Adopts the `wallets.json` that the playbook has downloaded last, and returns it. */
+  updateNetwork(): Network {
+    this.#description = undefined;
+    return this.network;
+  }
+
+  /** Makes the chain grow with payments that do not involve Fog. */
+  async addBlocks(count: number): Promise<void> {
+    await using ledger = connectLedger(this.#site.network.ledger, this.network);
+    await using sender = await openWallet({
+      network: ledger,
+      account: DEVNET_TEST_PHRASE,
+      store: this.#senderStore,
+    });
+    for (let i = 0; i < count; i++)
+      await sender.pay({ to: devnetAccount(1).defaultSubaddress, amount: MOB / 100n });
   }
 
   get network(): Network {

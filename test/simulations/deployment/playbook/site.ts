@@ -32,6 +32,8 @@ export interface Site {
   pointDomainAt(...machines: Machine[]): void;
   /** Returns another machine, which is off. */
   addMachine(name: string): Promise<Machine>;
+  /** The packed release with which the site starts. */
+  readonly tarball: string;
   readonly storage: string;
   readonly network: PrivateNetwork;
   /** The directories to which the playbook moves the root key. */
@@ -124,6 +126,7 @@ export async function createSite(sandbox: Sandbox, handover: Handover): Promise<
     changeSettings,
     pointDomainAt,
     addMachine,
+    tarball: handover.tarball,
     storage,
     network,
     keyDestinations,

@@ -1,0 +1,11 @@
+- name: Wait for both hosts
+  ansible.builtin.import_tasks: wait-for-fog.yaml
+
+- name: Replace the key of the previous ingest enclave
+  ansible.builtin.command: "{{ fog_command }} rotate --if-outdated"
+  register: fog_rotation
+  changed_when: "'no key was created' not in fog_rotation.stdout"
+  when: inventory_hostname == fog_database_machine
+
+- name: Record that the switch has finished
+  ansible.builtin.file: { path: "{{ fog_state_directory }}/switching", state: absent }
