@@ -2,7 +2,7 @@ import { type RecoveryDatabase, RecoveryError, type StoredReport } from "@mobile
 import { sleep } from "@mobilecoin-ts/runtime";
 
 /** How long a read may take before requests stop waiting for it. */
-const PATIENCE_MS = 250;
+const READ_TIMEOUT_MS = 250;
 
 type Reports = readonly StoredReport[];
 
@@ -52,7 +52,7 @@ export class CachedReports implements Pick<RecoveryDatabase, "reports"> {
       .finally(() => {
         this.#pending = undefined;
       });
-    const timely = Promise.race([result, sleep(PATIENCE_MS, finished.signal).then(() => undefined)])
+    const timely = Promise.race([result, sleep(READ_TIMEOUT_MS, finished.signal).then(() => undefined)])
       .catch((error: unknown) => {
         if (error instanceof RecoveryError && error.retryable) return undefined;
         throw error;

@@ -21,21 +21,36 @@ const INTERVAL_MS = 2_000;
 const METRICS_TIMEOUT_MS = 5_000;
 
 export class HeldKeys {
+  readonly #fetchOwnMetrics: () => Promise<string | undefined>;
   #held: ReadonlySet<string> = new Set();
   readonly #dropped = new Set<string>();
+  #refreshing: Promise<void> | undefined;
+
+  constructor(fetchOwnMetrics: () => Promise<string | undefined>) {
+    this.#fetchOwnMetrics = fetchOwnMetrics;
+  }
 
   /** Returns whether the host may serve a report while its ledger has `blockCount` blocks. */
-  canServe({ ingressPublicKey, publicKeyExpiry }: StoredReport, blockCount: bigint): boolean {
+  async canServe({ ingressPublicKey, publicKeyExpiry }: StoredReport, blockCount: bigint): Promise<boolean> {
     const key = bytesToHex(ingressPublicKey);
+    // The last observation may date from a stall, during which the ingest part was silent.
+    if (!this.#held.has(key)) await this.refresh();
     if (!this.#held.has(key)) return false;
     if (this.#dropped.has(key)) return false;
     return blockCount < publicKeyExpiry;
   }
 
-  /** Records this host's metrics. Only a running enclave counts, because a state file may be impossible to unseal. */
-  observeOwn(metrics: string | undefined): void {
-    const outstanding = listOutstandingKeys(metrics);
-    this.#held = new Set(outstanding.filter(({ isHeld }) => isHeld).map(({ key }) => key));
+  /** Reads this host's metrics, once for all concurrent callers. Only a running enclave counts, because a state file may be impossible to unseal. */
+  refresh(): Promise<void> {
+    this.#refreshing ??= this.#fetchOwnMetrics()
+      .then((metrics) => {
+        const held = listOutstandingKeys(metrics).filter(({ isHeld }) => isHeld);
+        this.#held = new Set(held.map(({ key }) => key));
+      })
+      .finally(() => {
+        this.#refreshing = undefined;
+      });
+    return this.#refreshing;
   }
 
   /** Records another host's metrics. The keys stay dropped if that host then fails too. */
@@ -67,17 +82,18 @@ interface WatchOptions {
   readonly logger: Logger;
 }
 
-/** Keeps `keys` current until disposal. The tasks are separate, so that a hanging dependency cannot delay the others. */
-export function watchHeldKeys(keys: HeldKeys, options: WatchOptions): AsyncDisposable {
+/** Returns keys that stay current until disposal. The tasks are separate, so that a hanging dependency cannot delay the others. */
+export function watchHeldKeys(options: WatchOptions): Pick<HeldKeys, "canServe"> & AsyncDisposable {
   const { adminAddress, others, database, logger } = options;
   const admin = ServiceUri.fromResponderId("admin", adminAddress, false);
+  const keys = new HeldKeys(() => fetchMetrics(admin, METRICS_TIMEOUT_MS));
   const tasks = new AsyncDisposableStack();
   const repeat = (name: string, work: () => Promise<unknown>) => {
     const run = async (signal: AbortSignal) => void (await abortable(work(), signal));
     tasks.use(new PeriodicTask(run, { name, intervalMs: INTERVAL_MS, logger }));
   };
 
-  repeat("held keys", async () => keys.observeOwn(await fetchMetrics(admin, METRICS_TIMEOUT_MS)));
+  repeat("held keys", () => keys.refresh());
   repeat("host list", () => others.refresh());
   repeat("other hosts' keys", async () => {
     if (database.isReachable) return keys.observeDatabase();
@@ -85,5 +101,5 @@ export function watchHeldKeys(keys: HeldKeys, options: WatchOptions): AsyncDispo
       others.addresses.map(async (address) => keys.observeOther(await others.fetchMetrics(address))),
     );
   });
-  return tasks;
+  return Object.assign(tasks, { canServe: keys.canServe.bind(keys) });
 }

@@ -4,7 +4,7 @@ import type { ShardServer } from "@mobilecoin-ts/fog-shards";
 import type { RecoveryDatabase, StoredReport } from "@mobilecoin-ts/recovery";
 import { replaceWildcard } from "../../chain/wildcard-host.ts";
 import { enclaveSite } from "../../enclaves/enclave-site.ts";
-import { HeldKeys, watchHeldKeys } from "../health/held-keys.ts";
+import { watchHeldKeys } from "../health/held-keys.ts";
 import { OtherHosts } from "../health/other-hosts.ts";
 import { HostRegistry } from "../keys/host-registry.ts";
 import { createClientAuthenticator } from "../ports/client-tokens.ts";
@@ -40,8 +40,7 @@ async function prepareForOutage({ settings, resources, logger }: PartContext, da
   );
   const others = new OtherHosts(new HostRegistry(database, settings.database.token), peerAddress);
   const adminAddress = `${replaceWildcard(admin.host)}:${admin.port}`;
-  const keys = new HeldKeys();
-  resources.use(watchHeldKeys(keys, { adminAddress, others, database, logger }));
+  const keys = resources.use(watchHeldKeys({ adminAddress, others, database, logger }));
   return { canServeCached: async (report: StoredReport) => keys.canServe(report, await blocks.blockCount()) };
 }
 
