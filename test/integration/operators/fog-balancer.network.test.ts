@@ -4,9 +4,11 @@ import { once } from "node:events";
 import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer as createHttpServer } from "node:http";
 import { createServer, get } from "node:https";
+import { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
+import { connect } from "node:tls";
 import { describe, expect, test } from "vitest";
 import { freePorts } from "../../../packages/devnet/src/ports.ts";
 import { selfSigned } from "../../../packages/node/service/src/testing/self-signed.ts";
@@ -25,14 +27,17 @@ async function startMachines() {
   writeFileSync(join(directory, "ca.pem"), cert);
 
   const failing = new Set<string>();
+  const stalled = new Set<string>();
   for (const address of MACHINES) {
-    const host = createServer({ cert, key }, (_, response) =>
-      response.writeHead(failing.has(address) ? 503 : 200).end(address),
-    );
+    const host = createServer({ cert, key }, (_, response) => {
+      if (!stalled.has(address)) response.writeHead(failing.has(address) ? 503 : 200).end(address);
+    });
+    host.keepAliveTimeout = 0;
     const certbot = createHttpServer(({ url = "" }, response) =>
       response.writeHead(url.endsWith(address) ? 200 : 404).end(),
     );
     await once(resources.use(host).listen(findPort(8443), address), "listening");
+    resources.defer(() => host.closeAllConnections());
     await once(resources.use(certbot).listen(findPort(8402), address), "listening");
   }
 
@@ -44,7 +49,7 @@ async function startMachines() {
     const config = readFileSync(join(FOG_DEPLOY, "haproxy.cfg"), "utf8")
       .replaceAll(/\$\{(\w+)}/g, (_, name: string) => settings[name] ?? "")
       .replace(/ +user .*\n +group .*/, "  maxconn 100")
-      .replace(/ca-file \S+/, "ca-file ca.pem")
+      .replace(/ca-file \S+/g, "ca-file ca.pem")
       .replace("10.0.0.0/8", "127.10.0.0/16")
       .replaceAll("bind :", `bind ${address}:`)
       .replaceAll(/(?<=127\.0\.0\.\d):(\d+)/g, (_, port: string) => `:${findPort(Number(port))}`);
@@ -61,6 +66,18 @@ async function startMachines() {
   const running = resources.move();
   return {
     failing,
+    stalled,
+    /** Opens a connection through a machine, and returns it with the host that has responded on it. */
+    async keepConnection(machine: string, localAddress: string) {
+      const socket = new Socket().connect({ host: machine, port: findPort(443), localAddress });
+      const connection = connect({ socket, ca: cert, servername: "localhost" }).setEncoding("utf8");
+      running.defer(() => void connection.destroy());
+      connection.write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
+      const [response] = await once(connection, "data");
+      // HAProxy closes a connection with a reset.
+      connection.on("error", () => undefined);
+      return { connection, host: MACHINES.find((address) => String(response).includes(address)) ?? "" };
+    },
     findPort,
     startProxy,
     /** Returns the hosts that the clients reach through a machine. */
@@ -91,6 +108,30 @@ describe.runIf(process.platform === "linux" && spawnSync("haproxy", ["-v"]).stat
     for (const machine of [second, first])
       expect(await findHosts(machine, wallets)).toEqual(new Set([first]));
   });
+
+  test.for([
+    { state: "stalled", isClosed: true },
+    { state: "failing", isClosed: false },
+  ] as const)(
+    "moves a wallet from a $state host, and closes its connections only if that host cannot",
+    async ({ state, isClosed }) => {
+      await using machines = await startMachines();
+      const wallet = "127.3.0.1";
+      machines.startProxy(first);
+      await expect.poll(() => machines.findHosts(first, listClients("127.1.0"))).toEqual(new Set(MACHINES));
+      const { connection, host } = await machines.keepConnection(first, wallet);
+
+      machines[state].add(host);
+      const other = host === first ? second : first;
+      await expect
+        .poll(() => machines.findHosts(first, [wallet]), { timeout: 60_000 })
+        .toEqual(new Set([other]));
+      machines[state].clear();
+
+      await expect.poll(() => connection.destroyed).toBe(isClosed);
+      expect(await machines.findHosts(first, [wallet])).toEqual(new Set([other]));
+    },
+  );
 
   test("sends all connections from a balancer's private addresses to one host", async () => {
     await using machines = await startMachines();

@@ -12,12 +12,12 @@ export async function startLoadBalancer(
   port: number,
   [first, second]: readonly [FogHost, FogHost],
 ): Promise<void> {
-  const [documented] = /^listen fog\n(?: .*\n)+/m.exec(readFileSync(CONFIGURATION, "utf8")) ?? [];
+  const [documented] = /^listen fog\n.*?(?=^defaults$)/ms.exec(readFileSync(CONFIGURATION, "utf8")) ?? [];
   if (documented === undefined) throw new Error(`${CONFIGURATION} has no section for Fog`);
   const section = documented
     .replace(/bind .*/, `bind 127.0.0.1:${port}`)
     .replace(" peers machines", "")
-    .replace(/ca-file \S+ verifyhost \S+/, `ca-file ${CERTIFICATE_FILE} verifyhost localhost`)
+    .replace(/ca-file \S+ verifyhost \S+/g, `ca-file ${CERTIFICATE_FILE} verifyhost localhost`)
     .replace(/\$\{FIRST\}:\d+/g, `127.0.0.1:${first.ports.listen}`)
     .replace(/\$\{SECOND\}:\d+/g, `127.0.0.1:${second.ports.listen}`);
   const config = `global\n  maxconn 400\n${section}`;

@@ -1,3 +1,4 @@
+import { Agent, get, type IncomingMessage } from "node:http";
 import { connect } from "node:http2";
 import { text } from "node:stream/consumers";
 import { Code, ConnectError, createClient } from "@connectrpc/connect";
@@ -100,36 +101,55 @@ test("the public port relays wallets' calls and streams, and nothing else", asyn
   expect((await fetch(`http://${listen.address}/metrics`)).status).toBe(404);
 });
 
-test("a host that fails its health check ends connections after their requests", async () => {
-  const listen = createLoopbackUri("fogReport", await findFreePort());
-  const none = () => undefined;
-  let isReady = true;
-  await using _ = await startPublicPort({
-    listen,
-    view: none,
-    ledger: none,
-    report: none,
-    chainId: "local",
-    clientSecrets: undefined,
-    isReady: () => isReady,
-  });
-  const url = `http://${listen.address}`;
-  const session = connect(url);
-  const requestOverHttp1 = async () => {
-    const response = await fetch(`${url}/health`);
-    return [await response.text(), response.headers.get("connection")];
-  };
-  const requestOverHttp2 = () => text(session.request({ ":path": "/health" }));
-  expect(await requestOverHttp1()).toEqual(["ready\n", "keep-alive"]);
-  expect(await requestOverHttp2()).toBe("ready\n");
+test.for([{ recovers: false }, { recovers: true }])(
+  "a host that fails its health check ends the connections that were open (recovers: $recovers)",
+  async ({ recovers }) => {
+    const listen = createLoopbackUri("fogReport", await findFreePort());
+    const none = () => undefined;
+    let isReady = true;
+    await using _ = await startPublicPort({
+      listen,
+      view: none,
+      ledger: none,
+      report: none,
+      chainId: "local",
+      clientSecrets: undefined,
+      isReady: () => isReady,
+    });
+    const url = `http://${listen.address}`;
+    const session = connect(url);
+    const requestOverHttp1 = async () => {
+      const response = await fetch(`${url}/health`);
+      return [await response.text(), response.headers.get("connection")];
+    };
+    const requestOverHttp2 = () => text(session.request({ ":path": "/health" }));
+    expect(await requestOverHttp1()).toEqual(["ready\n", "keep-alive"]);
+    expect(await requestOverHttp2()).toBe("ready\n");
+    const agent = new Agent({ keepAlive: true });
+    const requestOverIdleConnection = async () => {
+      const response = await new Promise<IncomingMessage>((resolve) =>
+        get(`${url}/health`, { agent }, resolve),
+      );
+      await text(response);
+      return response.headers.connection;
+    };
+    expect(await requestOverIdleConnection()).toBe("keep-alive");
 
-  isReady = false;
-  expect(await requestOverHttp1()).toEqual(["not ready\n", "close"]);
-  while (!session.closed && !session.destroyed) {
-    expect(await requestOverHttp2()).toBe("not ready\n");
-    await sleep(200);
-  }
-});
+    isReady = false;
+    expect(await requestOverHttp1()).toEqual(["not ready\n", "close"]);
+    if (recovers) {
+      isReady = true;
+      expect(await requestOverHttp1()).toEqual(["ready\n", "keep-alive"]);
+    }
+
+    // These connections were idle during the failed check, and their client's newer ones may lead to another host.
+    expect(await requestOverIdleConnection()).toBe("close");
+    while (!session.closed && !session.destroyed) {
+      expect(await requestOverHttp2()).toBe(recovers ? "ready\n" : "not ready\n");
+      await sleep(200);
+    }
+  },
+);
 
 test("the private port needs the password, selects a server, and cannot replace a key", async () => {
   await using backend = await startBackend();
