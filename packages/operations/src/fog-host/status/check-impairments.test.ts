@@ -3,7 +3,7 @@ import { qualifyPayments, qualifySync } from "./check-impairments.ts";
 
 const YES = { ok: true, detail: "it works" };
 const NO = { ok: false, detail: "it fails" };
-const CUT_OFF = { name: "this host", impairment: "database", serving: true } as const;
+const CUT_OFF = { name: "this host", impairment: "database", serving: true, holdsKey: true } as const;
 
 test("users can be paid without the database only if the report was verified", () => {
   expect(qualifyPayments(YES, [CUT_OFF])).toEqual({
@@ -12,6 +12,10 @@ test("users can be paid without the database only if the report was verified", (
   });
   expect(qualifyPayments(NO, [CUT_OFF])).toEqual(NO);
   expect(qualifyPayments(YES, [{ ...CUT_OFF, serving: false }]).ok).toBeNull();
+  expect(qualifyPayments(YES, [CUT_OFF, { ...CUT_OFF, name: "other", holdsKey: false }])).toEqual({
+    ok: false,
+    detail: "other cannot use the database, and still receives users",
+  });
   expect(qualifyPayments(YES, [{ ...CUT_OFF, impairment: "chain" }])).toEqual(YES);
   expect(qualifyPayments(YES, [{ ...CUT_OFF, impairment: "wrongChain" }]).ok).toBe(false);
 });

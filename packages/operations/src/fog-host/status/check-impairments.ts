@@ -27,6 +27,8 @@ interface NamedReport extends HealthReport {
 
 interface ImpairedHost extends NamedReport {
   readonly impairment: keyof typeof IMPAIRMENTS;
+  /** Whether its ingest enclave has a key, without which it cannot repeat the last report. */
+  readonly holdsKey: boolean;
 }
 
 /** Returns the reports of this host, and of the others that sent one over their private ports. */
@@ -40,7 +42,12 @@ export function listReports({ health, keyStatus }: HostResult): NamedReport[] {
 
 /** Records a problem for each impaired host, even if it passes its health check, and returns those hosts. */
 export function checkImpairments(findings: Findings, host: HostResult): ImpairedHost[] {
-  const impaired = listReports(host).filter((report): report is ImpairedHost => report.impairment !== "none");
+  const holders = (host.state.samples ?? [])
+    .filter(({ name, value }) => name === "fog_ingest_key_held" && value === 1)
+    .map(({ labels }) => labels.job);
+  const impaired = listReports(host).flatMap(({ name, impairment, serving }) =>
+    impairment === "none" ? [] : { name, impairment, serving, holdsKey: holders.includes(name) },
+  );
   for (const { name, impairment, serving } of impaired) {
     const { what, advice } = IMPAIRMENTS[impairment];
     const effect = serving
@@ -66,7 +73,8 @@ export function qualifyPayments(answer: Answer, impaired: readonly ImpairedHost[
   const qualified = qualifyAnswer(
     answer,
     impaired.filter(
-      ({ impairment, serving }) => impairment === "wrongChain" || (impairment === "database" && !serving),
+      ({ impairment, serving, holdsKey }) =>
+        impairment === "wrongChain" || (impairment === "database" && !(serving && holdsKey)),
     ),
   );
   const cutOff = listCutOff(impaired);
