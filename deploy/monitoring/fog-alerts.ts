@@ -302,7 +302,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "15m",
       severity: "warning",
       summary: "{{ $labels.instance }} can enlarge its maps for only about {{ $value }} more days",
-      todo: "A host of `mobilecoin fog` is approaching the [limit of its memory or of a manifest](fog-configuration.md#memory), at which its wallets can no longer sync. Add memory or sign a larger manifest, and [restart the hosts](fog-maintenance.md#restart-a-host) one at a time. Near the [output limit](fog-configuration.md#oblivious-outputs), [move to the separate servers](deployment-fog.md#move-from-fog-run).",
+      todo: "A host of `mobilecoin fog` is approaching the [limit of its memory or of a manifest](fog-configuration.md#memory), at which its wallets can no longer sync. Add memory, and [restart the hosts](fog-maintenance.md#restart-a-host) one at a time. A larger manifest is a [new set of enclaves](sgx.md#sign-a-new-set), which wallets must trust first. Near the [output limit](fog-configuration.md#oblivious-outputs), [move to the separate servers](deployment-fog.md#move-from-fog-run).",
       example: { [`${DAYS_UNTIL_FULL_METRIC}{instance="h",part="ledger"}`]: "29x30" },
       counterexample: { [`${DAYS_UNTIL_FULL_METRIC}{instance="h",part="ledger"}`]: "30x30" },
     },
