@@ -6,7 +6,7 @@ import { grpcTransport, sleep } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus } from "@mobilecoin-ts/wire/gen/health_pb";
 import pg from "pg";
-import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../packages/node/service/src/run/free-ports.ts";
 import type { SiteSettings } from "../../packages/operations/src/fog-host/config/site-settings.ts";
 import {
   listProcessTree,

@@ -6,7 +6,7 @@ import { setDefaultCACertificates } from "node:tls";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { memoryStore, type OpenWallet, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
-import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../packages/node/service/src/run/free-ports.ts";
 import { selfSigned } from "../../packages/node/service/src/testing/self-signed.ts";
 import { readSiteSettings } from "../../packages/operations/src/fog-host/config/read-settings.ts";
 import { temporaryPostgres } from "../../test/testkit/postgres/temporary-postgres.ts";

@@ -6,7 +6,7 @@ import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/fil
 import { grpcTransport, sleep } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus } from "@mobilecoin-ts/wire/gen/health_pb";
-import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../packages/node/service/src/run/free-ports.ts";
 import { startCommand } from "../../test/testkit/cli/running-command.ts";
 import { readServerMemory } from "./process-usage.ts";
 

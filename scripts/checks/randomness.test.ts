@@ -22,7 +22,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   // Retry jitter, and the choice of a port or a server.
   "packages/base/runtime/src/files/write-file-atomically.ts": 1,
   "packages/base/runtime/src/retry.ts": 1,
-  "packages/devnet/src/ports.ts": 1,
+  "packages/node/service/src/run/free-ports.ts": 1,
   "packages/fog/recovery/src/postgres.ts": 1,
   "packages/node/consensus/src/node/start/connect-peers.ts": 1,
   "packages/node/ledger-sync/src/publish/destination.ts": 1,

@@ -17,7 +17,7 @@ import { queriesOf } from "../../deploy/monitoring/dashboard.ts";
 import { DASHBOARDS } from "../../deploy/monitoring/dashboards.ts";
 import { scrapeConfig } from "../../deploy/monitoring/scrape-config.ts";
 import { toYaml } from "../../deploy/yaml.ts";
-import { freePorts } from "../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../packages/node/service/src/run/free-ports.ts";
 import { SeededRandom } from "../../packages/protocol/scp/src/simulator/random.ts";
 import { findRuleTestFailures } from "../testkit/monitoring/rule-tests.ts";
 import { checkSignals, type Injection } from "./monitoring/check-signals.ts";

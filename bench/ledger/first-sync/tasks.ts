@@ -18,7 +18,7 @@ import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
 import { parse, stringify } from "smol-toml";
 import { z } from "zod";
 import { networkFile } from "../../../packages/devnet/src/plan/network-plan.ts";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startMobilecoin } from "../../../test/testkit/cli/mobilecoin.ts";
 import { validatorCommand } from "../../../test/testkit/cli/validator-command.ts";
 import type { OtherCommit } from "../../../test/testkit/commits/other-commit.ts";

@@ -4,6 +4,7 @@ import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { freePorts, isFree } from "@mobilecoin-ts/service/ports";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { stopDevnet } from "./control/command-devnet.ts";
 import { Devnet } from "./devnet.ts";
@@ -13,7 +14,6 @@ import { DEVNET_BLOCK_VERSION } from "./plan/choose-plan.ts";
 import type * as networkPlan from "./plan/network-plan.ts";
 import { makeNetworkPlan, settleNetworkPlan } from "./plan/network-plan.ts";
 import type { NetworkPlan, NodePlan } from "./plan/plan-types.ts";
-import { freePorts, isFree } from "./ports.ts";
 import { takeNodeFile } from "./state/node-file.ts";
 
 /** A hook that runs between finding free ports and listening on them. */

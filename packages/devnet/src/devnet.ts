@@ -4,6 +4,7 @@ import { consensusEnclave, consensusEnclaveBundle } from "@mobilecoin-ts/consens
 import type { LedgerStore } from "@mobilecoin-ts/ledger-store";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { FogAccess } from "@mobilecoin-ts/sdk";
+import { isPortTaken } from "@mobilecoin-ts/service/ports";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { NetworkAccess } from "./client/network-access.ts";
 import { ControlServer } from "./control/control-server.ts";
@@ -39,7 +40,6 @@ import { peerResponderId, settleNetworkPlan, withServices } from "./plan/network
 import type { NetworkPlan, NodePlan } from "./plan/plan-types.ts";
 import { readTokens, writeMinimumFee } from "./plan/tokens-file.ts";
 import { writeTrustedEnclave } from "./plan/trusted-enclave.ts";
-import { isPortTaken } from "./ports.ts";
 import { type Services, startServices } from "./start-services.ts";
 import { createStartRaceError, removeNodeFile, requireFree, takeNodeFile } from "./state/node-file.ts";
 import {

@@ -12,7 +12,7 @@ import { runWords } from "../../../apps/cli/src/program.ts";
 import { removeWalletStores } from "../../../apps/cli/src/wallet/wallet-stores.ts";
 import { DEFAULT_TOPOLOGY } from "../../../packages/devnet/src/plan/choose-plan.ts";
 import { makeNetworkPlan, withServices } from "../../../packages/devnet/src/plan/network-plan.ts";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { MOB, startCliNetwork } from "./cli-network.ts";
 
 let network: Awaited<ReturnType<typeof startCliNetwork>>;

@@ -9,7 +9,7 @@ import { parse } from "yaml";
 import { z } from "zod";
 import { CHART, EXAMPLES, renderChart } from "../../../deploy/chart.ts";
 import { VERSION } from "../../../packages/base/runtime/src/version.ts";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { RELEASES } from "../../../scripts/release/releases.ts";
 import { listMissing, type Requirement } from "../../../scripts/test-run/requirements.ts";
 import { stepsOf } from "../../testkit/cli/terminal.ts";

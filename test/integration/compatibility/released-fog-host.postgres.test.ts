@@ -8,7 +8,7 @@ import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { expect, test } from "vitest";
 import { readSourceLock } from "../../../apps/cli/src/commands/enclave/lock-files.ts";
 import { findNetwork } from "../../../apps/cli/src/commands/fog-operators/fog/find-network.ts";
-import { freePorts, isFree } from "../../../packages/devnet/src/ports.ts";
+import { freePorts, isFree } from "../../../packages/node/service/src/run/free-ports.ts";
 import { readArchive } from "../../../packages/operations/src/fog-host/backup/archive.ts";
 import { readSiteSettings } from "../../../packages/operations/src/fog-host/config/read-settings.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";

@@ -5,7 +5,7 @@ import { createServiceClient } from "@mobilecoin-ts/client/service";
 import { readNetworkPlan } from "@mobilecoin-ts/devnet/access";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { signWebhook } from "../../../packages/wallet/service/src/api/rest/webhooks/signature.ts";
 import { findChromium } from "../../../scripts/find-program.ts";
 import { serveApps } from "../../testkit/apps/running-apps.ts";

@@ -11,7 +11,7 @@ import { ReportAPI } from "@mobilecoin-ts/wire/gen/report_pb";
 import { expect, test } from "vitest";
 import { REPORT_CHAIN_FILE } from "../../../packages/devnet/src/fog/fog-info.ts";
 import { loadOrCreateReportSigner } from "../../../packages/devnet/src/fog/report-signer-file.ts";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { startRelay } from "../../testkit/network/relay.ts";

@@ -9,7 +9,7 @@ import { MemoryReports } from "@mobilecoin-ts/fog/testing";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { mobilecoinHere, startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { AlertObserver, hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";

@@ -8,7 +8,7 @@ import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { Health, HealthCheckResponse_ServingStatus as Status } from "@mobilecoin-ts/wire/gen/health_pb";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { describeDevnet, startWalletServiceProcess } from "./wallet-service-process.ts";

@@ -2,7 +2,7 @@ import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 import { AlertObserver, doctorFindings, hasPromtool } from "../../testkit/monitoring/observer.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";

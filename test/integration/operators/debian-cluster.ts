@@ -3,7 +3,7 @@ import { cpSync, mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { hasPostgres, postgresProgram } from "../../testkit/postgres/temporary-postgres.ts";
 
 /** Returns whether pgBackRest and Debian's PostgreSQL tools are installed. */

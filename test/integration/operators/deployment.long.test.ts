@@ -28,7 +28,7 @@ import { sleep } from "@mobilecoin-ts/runtime";
 import { createIdempotencyKey, type OpenWallet, openWallet } from "@mobilecoin-ts/sdk";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import { Operator, readProcedure, sliceProcedure } from "../../testkit/cli/procedure.ts";
 import { installCommand } from "../../testkit/cli/terminal.ts";

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { connect } from "node:tls";
 import { describe, expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { selfSigned } from "../../../packages/node/service/src/testing/self-signed.ts";
 import { FOG_DEPLOY } from "./playbook-tasks.ts";
 

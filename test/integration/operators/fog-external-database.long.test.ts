@@ -1,7 +1,7 @@
 /** Runs the playbook's check of `fog_database_url` against real PostgreSQL servers. */
 import { execFileSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { selfSigned } from "../../../packages/node/service/src/testing/self-signed.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { hasAnsible, PlaybookTasks } from "./playbook-tasks.ts";

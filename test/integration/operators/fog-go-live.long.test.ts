@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { hasDebianBackupTools, startDebianCluster } from "./debian-cluster.ts";
 
 const DEPLOY = join(import.meta.dirname, "../../../deploy");

@@ -2,7 +2,7 @@ import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { installCommand, type Step, stepsOf, Terminal } from "../../testkit/cli/terminal.ts";
 import { findFreeBasePort } from "../../testkit/network/base-port.ts";
 import { hasPostgres, temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { HostRegistry } from "../../../packages/operations/src/fog-host/keys/host-registry.ts";
 import { Operator, type Procedure, readProcedure, sliceProcedure } from "../../testkit/cli/procedure.ts";
 import { installCommand } from "../../testkit/cli/terminal.ts";

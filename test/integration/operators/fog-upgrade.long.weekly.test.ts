@@ -8,7 +8,7 @@ import { readNetworkPlan } from "@mobilecoin-ts/devnet/access";
 import { memoryStore, type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { type RunningCommand, startCommand } from "../../testkit/cli/running-command.ts";
 import { buildPackages } from "../../testkit/package/installed-package.ts";
 import { packWithOtherEnclaves } from "../../testkit/package/other-enclaves.ts";

@@ -16,7 +16,7 @@ import { selfSigned } from "@mobilecoin-ts/service/testing";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { FogBlockAPI } from "@mobilecoin-ts/wire/gen/fog_ledger_pb";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { formatCaddyfile } from "../../../packages/operations/src/fog-host/setup/next-steps.ts";
 import { listMissing } from "../../../scripts/test-run/requirements.ts";
 import { startRelay } from "../../testkit/network/relay.ts";

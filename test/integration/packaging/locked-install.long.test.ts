@@ -16,7 +16,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { LOCK_FILE, readLockfile } from "../../../scripts/package/locked-dependencies.ts";
 import { readManifest } from "../../../scripts/package/workspace.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";

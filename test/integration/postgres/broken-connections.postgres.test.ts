@@ -8,7 +8,7 @@ import { MetricsRegistry } from "@mobilecoin-ts/service";
 import { PostgresServer, type PostgresServerOptions } from "@mobilecoin-ts/service/postgres";
 import { selfSigned } from "@mobilecoin-ts/service/testing";
 import { afterAll, beforeAll, describe, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startRelay } from "../../testkit/network/relay.ts";
 import {
   hasPostgres,

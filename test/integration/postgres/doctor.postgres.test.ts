@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { RecoveryDatabase } from "@mobilecoin-ts/recovery";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { mobilecoinHere } from "../../testkit/cli/mobilecoin.ts";
 import {
   hasPostgres,

@@ -13,7 +13,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { PostgresError, PostgresServer } from "@mobilecoin-ts/service/postgres";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startRelay } from "../../testkit/network/relay.ts";
 import {
   hasPostgres,

@@ -8,7 +8,7 @@ import type { MemoryLedger } from "@mobilecoin-ts/sdk/testing";
 import { acceptLostWrites, startWalletService, type WalletService } from "@mobilecoin-ts/wallet-service";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import {
   FEE,
   ledgerOfStrangers,

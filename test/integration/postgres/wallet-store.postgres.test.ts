@@ -18,7 +18,7 @@ import {
   walletServiceExists,
 } from "@mobilecoin-ts/wallet-service";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { acquireLease } from "../../../packages/wallet/service/src/storage/database/acquire-lease.ts";
 import { LastWrite } from "../../../packages/wallet/service/src/storage/database/last-write.ts";
 import { LeasedConnection } from "../../../packages/wallet/service/src/storage/database/postgres.ts";

@@ -5,7 +5,7 @@ import { Devnet, devnetAccount } from "@mobilecoin-ts/devnet";
 import { connectNetwork, memoryStore, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service/client";
 import { z } from "zod";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { serveLedgerArchive } from "../../testkit/ledger/serve-archive.ts";
 import { temporaryPostgres } from "../../testkit/postgres/temporary-postgres.ts";
 import { readUntil, runCommand, startServer } from "./clients.ts";

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { installCommand, type Release, Terminal } from "../../testkit/cli/terminal.ts";
 import { createPrivateCa } from "../operators/certificate-steps.ts";
 

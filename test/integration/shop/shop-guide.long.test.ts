@@ -14,7 +14,7 @@ import {
 import { verifyWebhook } from "@mobilecoin-ts/client/service";
 import { Devnet } from "@mobilecoin-ts/devnet";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { listMissing } from "../../../scripts/test-run/requirements.ts";
 import { stepsOf } from "../../testkit/cli/terminal.ts";
 import { readComposeConfig } from "./compose-config.ts";

@@ -1,7 +1,7 @@
 /** Runs pages of the operator manual on free ports, with each server as a unit that the pages control with `systemctl`. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { Operator, type Procedure } from "../../testkit/cli/procedure.ts";
 import { installCommand, type Release, type Step, Terminal } from "../../testkit/cli/terminal.ts";
 

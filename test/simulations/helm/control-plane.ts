@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import { promisify } from "node:util";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { eventually } from "../../testkit/time/wait-until.ts";
 import { ROOT } from "../deployment/paths.ts";
 

@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bytesToHex, ed25519PublicKey } from "@mobilecoin-ts/crypto";
 import { Devnet, type NetworkPlan, readNetworkPlan } from "@mobilecoin-ts/devnet";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { TargetProcess } from "./target-process.ts";
 
 /** The responder id of a configured peer that is not running. Hostile requests impersonate it. */

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { parseEnv } from "node:util";
 import { type Network, parseNetwork } from "@mobilecoin-ts/sdk";
 import { z } from "zod";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startShell } from "../../testkit/cli/mobilecoin.ts";
 import { readProcedure } from "../../testkit/cli/procedure.ts";
 import { FOG_SETTINGS } from "../../testkit/cli/separate-fog.ts";

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Devnet, nodeArchiveFolder, nodeLedgerFolder } from "@mobilecoin-ts/devnet";
 import { doorJobs, type ScrapeJob } from "../../../deploy/monitoring/scrape-config.ts";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startMobilecoin } from "../../testkit/cli/mobilecoin.ts";
 
 const portOf = (url: string): number => Number(new URL(url).port);

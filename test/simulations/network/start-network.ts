@@ -6,7 +6,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startRelay } from "../../testkit/network/relay.ts";
 import { killProcessTree } from "../../testkit/runs/process-tree.ts";
 import { waitUntil } from "../../testkit/time/wait-until.ts";

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Builder, By, type WebDriver } from "selenium-webdriver";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { waitUntil } from "../time/wait-until.ts";
 import { callOf, type Driver, type Engine, WINDOW } from "./driver.ts";
 

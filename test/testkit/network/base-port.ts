@@ -1,5 +1,5 @@
 import { listPorts } from "../../../packages/devnet/src/plan/base-port.ts";
-import { freePorts, isFree } from "../../../packages/devnet/src/ports.ts";
+import { freePorts, isFree } from "../../../packages/node/service/src/run/free-ports.ts";
 
 /**
  * Returns the first port of a free range for a devnet with one node. The node releases its ports during `mine`, and any devnet

@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, test } from "vitest";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 import { startRelay } from "./relay.ts";
 
 const createEchoServer = () => createServer({ allowHalfOpen: true }, (socket) => socket.pipe(socket));

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { connect, createServer, type Socket } from "node:net";
-import { freePorts } from "../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
 
 const HOST = "127.0.0.1";
 /** Timers have a resolution of 1 ms, so data that is due within half of that is sent immediately. */

@@ -1,4 +1,4 @@
-import { freePorts, isFree } from "../ports.ts";
+import { freePorts, isFree } from "@mobilecoin-ts/service/ports";
 
 /** The URLs of the services that have a dedicated port. */
 interface OwnPorts {

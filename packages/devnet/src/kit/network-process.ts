@@ -2,10 +2,10 @@
 // busy threads in tests. The process exits whenever its owner process exits, whatever the reason.
 import { rmSync } from "node:fs";
 import { reasonOf, sleep } from "@mobilecoin-ts/runtime";
+import { isPortTaken } from "@mobilecoin-ts/service/ports";
 import { blockVersion } from "@mobilecoin-ts/transaction";
 import { Devnet } from "../devnet.ts";
 import { DevnetError } from "../error.ts";
-import { isPortTaken } from "../ports.ts";
 import { isAlive } from "../state/node-file.ts";
 import { dataFolderIn, type NetworkProcessOptions, type NetworkProcessReply } from "./start-network.ts";
 

@@ -2,8 +2,8 @@
 // process exits.
 import { compileEarly, usefulValidationThreads } from "@mobilecoin-ts/consensus/node";
 import { reasonOf } from "@mobilecoin-ts/runtime";
+import { isPortTaken } from "@mobilecoin-ts/service/ports";
 import { readNetworkPlan } from "../plan/network-file.ts";
-import { isPortTaken } from "../ports.ts";
 import type { NodeHost, NodeReply, NodeRequest } from "./node-host.ts";
 import { runNode } from "./run-node.ts";
 

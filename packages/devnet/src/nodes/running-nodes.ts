@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { isPortTaken } from "@mobilecoin-ts/service/ports";
 import { DevnetError } from "../error.ts";
 import type { NetworkPlan, NodePlan } from "../plan/plan-types.ts";
-import { isPortTaken } from "../ports.ts";
 import { ChildNode } from "./child-node.ts";
 import type { NodeHost } from "./node-host.ts";
 import { runNode } from "./run-node.ts";

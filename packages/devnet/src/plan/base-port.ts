@@ -1,7 +1,8 @@
 // A network with a base port uses fewer than 100 consecutive ports, so networks that are 100 apart never collide.
+
+import { isFree } from "@mobilecoin-ts/service/ports";
 import { DevnetError } from "../error.ts";
 import { portOf, SERVICE_PORT_OFFSETS } from "../fog/service-urls.ts";
-import { isFree } from "../ports.ts";
 import { storeNetworkPlan } from "./network-file.ts";
 import type { NetworkPlan } from "./plan-types.ts";
 

@@ -3,7 +3,7 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { IngestClient } from "@mobilecoin-ts/fog-ingest";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { IngestControllerMode } from "@mobilecoin-ts/wire/gen/ingest_common_pb";
-import { freePorts } from "../../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../../packages/node/service/src/run/free-ports.ts";
 import { type Relay, startRelay } from "../../../testkit/network/relay.ts";
 import { ServerProcess } from "../../monitoring/server-process.ts";
 

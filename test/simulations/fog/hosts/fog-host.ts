@@ -1,5 +1,5 @@
 import { basename, join } from "node:path";
-import { freePorts } from "../../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../../packages/node/service/src/run/free-ports.ts";
 import { startShell } from "../../../testkit/cli/mobilecoin.ts";
 import type { RunningCommand } from "../../../testkit/cli/running-command.ts";
 import { killProcessTree, listProcessTree, readCommandLine } from "../../../testkit/runs/process-tree.ts";

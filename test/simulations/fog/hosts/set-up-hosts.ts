@@ -4,7 +4,7 @@ import { getCACertificates, setDefaultCACertificates } from "node:tls";
 import { ownIdentity } from "@mobilecoin-ts/attestation";
 import { loadOrCreateDevelopmentAuthority } from "@mobilecoin-ts/attestation/files";
 import { formatNetwork, type Network, parseNetwork } from "@mobilecoin-ts/sdk";
-import { freePorts } from "../../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../../packages/node/service/src/run/free-ports.ts";
 import { selfSigned } from "../../../../packages/node/service/src/testing/self-signed.ts";
 import { serveLedgerArchive } from "../../../testkit/ledger/serve-archive.ts";
 import { startNode } from "../failover/chain-node.ts";

@@ -1,5 +1,5 @@
 import * as z from "zod";
-import { freePorts } from "../../../../packages/devnet/src/ports.ts";
+import { freePorts } from "../../../../packages/node/service/src/run/free-ports.ts";
 import { TargetProcess } from "../target-process.ts";
 
 /** The service's JavaScript heap limit, in MiB. Exceeding it crashes the service and fails the run. */

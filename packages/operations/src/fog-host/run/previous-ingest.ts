@@ -1,8 +1,7 @@
 /** Runs an earlier release's `fog-ingest-server`, whose options are a stable interface, as a child of the ingest part. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { createServer } from "node:net";
-import { z } from "zod";
+import { freePorts } from "@mobilecoin-ts/service/ports";
 import { EXPIRY_WINDOW } from "../keys/ingest-slots.ts";
 import { findPreviousRelease } from "../keys/previous-release.ts";
 import type { PreviousServerOrder, StartPreviousServer } from "../keys/previous-server.ts";
@@ -23,7 +22,7 @@ const EXIT_WITH_PARENT = `
 export function launchPreviousIngest(settings: PartSettings): StartPreviousServer {
   return async (order, signal, onFatal) => {
     const { command, gramineManifest } = await findPreviousRelease(settings, order.enclave);
-    const { port, adminPort } = await findFreePorts();
+    const [port = 0, adminPort = 0] = await freePorts(2);
     signal.throwIfAborted();
     const flags = formatFlags({
       ...listOptions(settings, order),
@@ -87,15 +86,4 @@ function formatFlags(options: object): string[] {
       ? []
       : [`--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`, `${value}`],
   );
-}
-
-/** If another process takes a port first, the server exits, and its next start gets other ports. */
-async function findFreePorts(): Promise<{ readonly port: number; readonly adminPort: number }> {
-  await using listeners = new AsyncDisposableStack();
-  const reserve = async () => {
-    const listener = listeners.use(createServer());
-    await once(listener.listen(0, "127.0.0.1"), "listening");
-    return z.object({ port: z.int() }).parse(listener.address()).port;
-  };
-  return { port: await reserve(), adminPort: await reserve() };
 }

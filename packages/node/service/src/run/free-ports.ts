@@ -36,8 +36,8 @@ export function isPortTaken(error: unknown): boolean {
 }
 
 /**
- * Listens on a port of 127.0.0.1. Returns undefined if it is in use there or on ::1, because the network's URLs name
- * `localhost`, which clients may resolve to either address.
+ * Listens on a port of 127.0.0.1. Returns undefined if it is in use there or on ::1, because clients may resolve
+ * `localhost` to either address.
  */
 async function listen(port: number): Promise<Server | undefined> {
   try {
