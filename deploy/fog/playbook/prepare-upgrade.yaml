@@ -5,8 +5,8 @@
 - name: Install the release without switching to it
   ansible.builtin.shell: | # noqa: command-instead-of-module
     set -eu
-    tar -xzOf next-package.tgz package/deploy/install.sh >next-install.sh
-    sh next-install.sh --no-switch next-package.tgz
+    script=$(tar -xzOf next-package.tgz package/deploy/install.sh)
+    sh -c "$script" install.sh --no-switch next-package.tgz
   args: { chdir: "{{ fog_state_directory }}" }
   register: fog_next_installation
   changed_when: "'added ' in fog_next_installation.stdout"
