@@ -4,7 +4,7 @@ working   The host has loaded its maps, reaches the database and follows the cha
 started   The host works, and has nothing left to load or catch up on.
 ingest    The host's ingest part responds.
 sync      A new account can sync through the public URL.
-failover  Either host could take over from the other.
+failover  Either host could take over from the other, apart from a previous release's key that one of them can never copy.
 rescan    The status advises `mobilecoin fog restore`.
 
 With `max_seconds`, the task stops waiting after that time, and succeeds with no goal.
@@ -92,7 +92,7 @@ def list_reached_goals(status, has_progressed):
         "started": status["working"] and not has_progressed and not read_counters(status, STARTUP, 1),
         "ingest": status["failover"]["ok"] is not None,
         "sync": status["sync"]["ok"],
-        "failover": status["failover"]["ok"],
+        "failover": status["failover"]["ok"] or "once that key is finished" in status["failover"]["detail"],
         "rescan": "mobilecoin fog restore" in format_status(status),
     }
     return [goal for goal, is_reached in goals.items() if is_reached]

@@ -42,8 +42,8 @@
     - subject: enclaves
       holds: "{{ fog_upgrade_stage != 'none' or fog_other_locks | reject('eq', 'prepared') | list == [] }}"
       problem: >-
-        The package has other enclaves than this host or its backup, and only an ordinary run with two existing hosts can upgrade them.
-        Use the package that the host ran, and then follow "Upgrade" in docs/operators/fog-maintenance.md.
+        The package has other enclaves than {{ "the backup " ~ fog_host_backup if "restored" in fog_other_locks else "this host" }},
+        and only an ordinary run with two existing hosts can upgrade them. Use the package of that release, and then follow "Upgrade" in docs/operators/fog-maintenance.md.
     - subject: preparation
       holds: "{{ fog_upgrade_stage != 'switch' or fog_is_prepared }}"
       problem: >-

@@ -7,5 +7,8 @@
   changed_when: "'no key was created' not in fog_rotation.stdout"
   when: inventory_hostname == fog_database_machine
 
+- name: Back up the new key on both hosts
+  ansible.builtin.import_tasks: back-up-host.yaml
+
 - name: Record that the switch has finished
   ansible.builtin.file: { path: "{{ fog_state_directory }}/switching", state: absent }

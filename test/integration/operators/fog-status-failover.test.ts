@@ -58,6 +58,29 @@ test.for<[title: string, own: string[], others: (string[] | undefined)[], ok: bo
 });
 
 test.for([
+  { title: "ready", other: rotating("noKey", "none"), isExplained: true },
+  { title: "without the new key", other: rotating("noKey", "noKey"), isExplained: false },
+  { title: "impaired", other: [...rotating("noKey", "none"), IMPAIRED], isExplained: false },
+])("a host that has joined during an upgrade, and is $title", ({ other, isExplained }) => {
+  const metrics = other.join("\n");
+  const samples = [
+    ...labelHost(parseSamples(rotating("active", "active").join("\n")), THIS_HOST),
+    ...labelHost(parseSamples(metrics), "other"),
+  ];
+  const keys = ["01", "02"].map((key) => ({ key, isActiveHere: true, isStranded: key === "01" }));
+  const keyStatus = { keys, hosts: [{ address: "other", isRunning: true, metrics }], problems: [] };
+  const findings = new Findings();
+
+  const { ok, detail } = checkFailover(
+    findings,
+    { findings, state: { samples }, isServing: true, keyStatus },
+    false,
+  );
+  expect(ok).toBe(false);
+  expect(detail.includes("once that key is finished")).toBe(isExplained);
+});
+
+test.for([
   [THIS_HOST, true, false],
   [THIS_HOST, false, null],
   ["other", true, false],

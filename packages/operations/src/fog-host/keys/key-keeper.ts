@@ -23,6 +23,7 @@ import { IngestSlots, type SlotOptions } from "./ingest-slots.ts";
 import type { KeyProblem } from "./key-status.ts";
 import { PreviousServer, type StartPreviousServer } from "./previous-server.ts";
 import { listSealedKeys, recordEnclave, type SealedKey } from "./sealed-keys.ts";
+import { isStranded } from "./stranded-key.ts";
 
 /** The deadline for a call that involves another host or the ledger. */
 const CALL_TIMEOUT_MS = 10_000;
@@ -102,6 +103,12 @@ export class KeyKeeper implements AsyncDisposable {
   isOutdated(key: string): boolean {
     const slot = this.findSlot(key);
     return slot !== undefined && this.#previous.has(slot);
+  }
+
+  /** Returns whether a running host lacks a key that it can never copy, because only another release's enclave has it. */
+  isStranded(key: string): boolean {
+    const own = { enclave: this.options.enclaveIds.ingest, servers: this.#listServers() };
+    return isStranded(key, [own, ...this.hosts.filter(({ isRunning }) => isRunning)]);
   }
 
   /** Runs a round after any that is in progress. @throws RecoveryError; EnclaveError */
@@ -250,6 +257,11 @@ export class KeyKeeper implements AsyncDisposable {
       }
       if (this.listHolders(key).length === 0)
         this.#report(`no running host has the ingress key ${key}`, RESTORE_ADVICE, "restoreKey");
+      else if (this.findSlot(key) === undefined && this.isStranded(key))
+        this.#report(
+          `cannot copy the ingress key ${key}, which another release's enclave has sealed`,
+          "keep the host that has it running; upgrade every host and run mobilecoin fog rotate --if-outdated there, and then wait until the rotation ends",
+        );
     }
   }
 

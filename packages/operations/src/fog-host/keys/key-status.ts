@@ -9,6 +9,8 @@ export const keyStatusSchema = z.object({
       isActiveHere: z.boolean(),
       /** Whether an earlier release's enclave holds the key on this host. */
       isOutdated: z.boolean().optional(),
+      /** Whether a running host can never copy the key, because another release's enclave has it. */
+      isStranded: z.boolean().optional(),
       isMissing: z.boolean().optional(),
     }),
   ),

@@ -112,6 +112,7 @@ async function readStatus(keeper: KeyKeeper): Promise<KeyStatus> {
         remainingBlocks: record.retired ? countRemainingBlocks(record) : undefined,
         isActiveHere: keeper.isActive(key),
         isOutdated: keeper.isOutdated(key),
+        isStranded: keeper.isStranded(key),
         isMissing: keeper.listHolders(key).length === 0,
       };
     }),

@@ -7,6 +7,9 @@ import { listReports } from "./check-impairments.ts";
 import type { Answer } from "./site-status.ts";
 
 const NOT_COVERED = "this does not cover losing the database or the load balancer, even if it runs on a host";
+/** The playbook's fog_wait looks for the words after the semicolon. */
+const STRANDED =
+  "one host cannot copy a key of the previous release; failover works again once that key is finished";
 
 /** Returns whether every ingress key has a backup on another host. Records unscanned keys, and missing hosts that are needed. */
 export function checkFailover(findings: Findings, host: HostResult, isTrial: boolean): Answer {
@@ -21,8 +24,9 @@ export function checkFailover(findings: Findings, host: HostResult, isTrial: boo
     select(query, key).flatMap(({ labels }) => labels.job ?? []);
   const unfit = listReports(host).flatMap((report) => (isFit(report) ? [] : report.name));
   if (!host.isServing) unfit.push(THIS_HOST);
-  const keys = keyStatus.keys.map(({ key }) => ({
+  const keys = keyStatus.keys.map(({ key, isStranded }) => ({
     key,
+    isStranded,
     isHeld: select(HOLDER_COUNTS, key).some(({ value }) => value > 0),
     scanning: listHosts(ACTIVE_HOLDERS, key),
     backups: listHosts(READY_BACKUPS, key).filter((name) => !unfit.includes(name)),
@@ -52,6 +56,10 @@ export function checkFailover(findings: Findings, host: HostResult, isTrial: boo
     const absences = missing.map(({ address }) => `${address} is offline`);
     return { ok: true, detail: [...new Set(plans), ...absences, NOT_COVERED].join("; ") };
   }
+
+  const areHostsReady = missing.length === 0 && unfit.length === 0;
+  if (areHostsReady && keys.every((key) => key.scanning.length > 0 && (key.isStranded || hasSpare(key))))
+    return { ok: false, detail: STRANDED };
 
   for (const { address, isRunning } of missing) {
     findings.problem(
