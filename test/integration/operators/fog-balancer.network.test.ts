@@ -133,6 +133,16 @@ describe.runIf(process.platform === "linux" && spawnSync("haproxy", ["-v"]).stat
     },
   );
 
+  test("moves no wallet while its first checks are pending", async () => {
+    await using machines = await startMachines();
+    machines.startProxy(first);
+    const wallets = listClients("127.1.0");
+    await expect.poll(() => machines.findHosts(first, wallets), { interval: 1 }).toBeDefined();
+    const endsAt = performance.now() + 2_000;
+    while (performance.now() < endsAt)
+      expect(await machines.findHosts(first, wallets)).toEqual(new Set(MACHINES));
+  });
+
   test("sends all connections from a balancer's private addresses to one host", async () => {
     await using machines = await startMachines();
     machines.startProxy(first);

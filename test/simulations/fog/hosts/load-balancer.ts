@@ -20,7 +20,7 @@ export async function startLoadBalancer(
     .replace(/ca-file \S+ verifyhost \S+/g, `ca-file ${CERTIFICATE_FILE} verifyhost localhost`)
     .replace(/\$\{FIRST\}:\d+/g, `127.0.0.1:${first.ports.listen}`)
     .replace(/\$\{SECOND\}:\d+/g, `127.0.0.1:${second.ports.listen}`);
-  const config = `global\n  maxconn 400\n${section}`;
+  const config = `global\n  maxconn 400\n  set-var proc.checked_at date(5)\n${section}`;
   writeFileSync(join(site.shell.cwd, "haproxy.cfg"), config);
   await site.adopt(startShell("exec haproxy -db -f haproxy.cfg", site.shell)).says(/no server available/);
 }
