@@ -18,7 +18,7 @@
       {%- set _ = other.append(name) -%}
       {%- endfor -%}
       {%- endfor -%}
-      {{ other + ([] if locks.prepared else ["prepared"]) }}
+      {{ other | unique + ([] if locks.prepared else ["prepared"]) if "installed" in other else other | reject("eq", "prepared") | list }}
 
 - name: Choose the stage of an upgrade
   vars:
@@ -27,6 +27,7 @@
     can_upgrade: "{{ fog_procedure == 'update' and not fog_is_alone and machines | rejectattr('has_host') | list == [] }}"
     is_switching: "{{ machines | map(attribute='is_switching', default=false) | select | list != [] }}"
   ansible.builtin.set_fact:
+    fog_can_upgrade: "{{ can_upgrade }}"
     fog_is_prepared: "{{ 'prepared' not in other_locks }}"
     fog_is_switching: "{{ is_switching }}"
     fog_upgrade_stage: >-
@@ -44,6 +45,9 @@
       problem: >-
         The package has other enclaves than {{ "the backup " ~ fog_host_backup if "restored" in fog_other_locks else "this host" }},
         and only an ordinary run with two existing hosts can upgrade them. Use the package of that release, and then follow "Upgrade" in docs/operators/fog-maintenance.md.
+    - subject: switch
+      holds: "{{ fog_can_upgrade or not fog_wants_switch }}"
+      problem: A switch needs two existing hosts. First finish this procedure, or add the machine, in a run without fog_switch_enclaves.
     - subject: preparation
       holds: "{{ fog_upgrade_stage != 'switch' or fog_is_prepared }}"
       problem: >-

@@ -344,6 +344,15 @@ test.for<[string, Machine, Machine, object, string]>([
   ],
   ["continues an interrupted switch", SWITCHED, SWITCHED, SWITCH, "to switch"],
   ["needs the confirmation again after an interruption", SWITCHED, PREPARED, {}, "To finish it"],
+  ["lets a blank machine join an interrupted switch", SWITCHED, BLANK, {}, "update on first"],
+  [
+    "rejects the confirmation until that machine has joined",
+    SWITCHED,
+    BLANK,
+    SWITCH,
+    "needs two existing hosts",
+  ],
+  ["continues the switch once that machine has joined", SWITCHED, {}, SWITCH, "to switch"],
   ["is not part of a recovery", {}, PREPARED, CONTINUE, "only an ordinary run"],
   ["waits for a blank machine to join", PREPARED, BLANK, SWITCH, "only an ordinary run"],
 ])("an upgrade to new enclaves %s", async ([, first, second, variables, result], { skip }) => {

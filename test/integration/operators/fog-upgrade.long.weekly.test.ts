@@ -5,7 +5,13 @@ import { join } from "node:path";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { DEVNET_TEST_PHRASE, Devnet } from "@mobilecoin-ts/devnet";
 import { readNetworkPlan } from "@mobilecoin-ts/devnet/access";
-import { memoryStore, type Network, openWallet, parseNetwork } from "@mobilecoin-ts/sdk";
+import {
+  createIdempotencyKey,
+  memoryStore,
+  type Network,
+  openWallet,
+  parseNetwork,
+} from "@mobilecoin-ts/sdk";
 import { connectLedger } from "@mobilecoin-ts/sdk/files";
 import { expect, test } from "vitest";
 import { freePorts } from "../../../packages/node/service/src/run/free-ports.ts";
@@ -78,7 +84,8 @@ test.skipIf(!hasPostgres())(
     await fog("first", `${init} --database ${postgres.url} ${addresses()}`).succeeds();
     await start("first");
     const joining = `join --database ${postgres.url} --token-file first/token --listen 127.0.0.1:${ports.pop()}`;
-    await fog("second", `${joining} ${addresses()}`).succeeds();
+    const secondAddresses = addresses();
+    await fog("second", `${joining} ${secondAddresses}`).succeeds();
     await start("second");
     await waitForFailover();
 
@@ -95,7 +102,7 @@ test.skipIf(!hasPostgres())(
       await using recipient = await openWallet({ network, account, store: memoryStore() });
       const to = recipient.address;
       return async () => {
-        await sender.pay({ to, amount: MOB });
+        await sender.pay({ to, amount: MOB }, { idempotencyKey: createIdempotencyKey() });
         balance += MOB;
       };
     };
@@ -171,6 +178,21 @@ test.skipIf(!hasPostgres())(
       [2, 2, 2],
     ]);
 
+    // A blank host replaces the second one. It cannot copy the old key, and that is not a problem that an operator could fix.
+    await stop("second", "SIGKILL");
+    renameSync(join(cwd, "second"), join(cwd, "lost"));
+    await fog("second", `${joining} ${secondAddresses}`).succeeds();
+    await start("second");
+    for (const host of HOSTS) {
+      await poll(() => fog(host, "status").ended).toMatchObject({
+        status: 0,
+        out: expect.stringContaining("once that key is finished"),
+      });
+      expect(countTrusted(readWallets(host))).toEqual([2, 2, 2]);
+    }
+    await payWithOldKey();
+    await checkBalance();
+
     const payWithNewKey = await openSender();
     for (let i = 0; i < RETIREMENT_BLOCKS; i++) await payWithNewKey();
     await poll(() => HOSTS.flatMap(findPrevious)).toEqual([]);
@@ -179,6 +201,9 @@ test.skipIf(!hasPostgres())(
     network = readWallets("first");
     expect(network.trust.fogIngest).toEqual(trust.fogIngest.slice(1));
     await pay();
+    await waitForFailover();
+    await using user = await openWallet({ network, account, store: memoryStore() });
+    await (await user.pay({ to: user.address, amount: 3n * MOB })).confirmed();
     expect(existsSync(previousCommand)).toBe(true);
   },
 );

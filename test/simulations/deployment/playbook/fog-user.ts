@@ -123,7 +123,10 @@ export class FogUser {
       store: this.#senderStore,
     });
     for (let i = 0; i < count; i++)
-      await sender.pay({ to: devnetAccount(1).defaultSubaddress, amount: MOB / 100n });
+      await sender.pay(
+        { to: devnetAccount(1).defaultSubaddress, amount: MOB / 100n },
+        { idempotencyKey: crypto.randomUUID() },
+      );
   }
 
   get network(): Network {

@@ -87,9 +87,15 @@ export class KeyKeeper implements AsyncDisposable {
     return this.#offer;
   }
 
-  /** Whether this host holds every key that has blocks to scan, and there is one. */
+  /** Whether this host holds every key that has blocks to scan, apart from those that it can never copy, and there is one. */
   get isReady(): boolean {
-    return this.#hasEveryKey() && this.#previous.values().every(({ state }) => state !== "silent");
+    const keys = this.#listOutstanding();
+    const isSettled = (key: string) => this.findSlot(key) !== undefined || this.isStranded(key);
+    return (
+      keys.length > 0 &&
+      keys.every(isSettled) &&
+      this.#previous.values().every(({ state }) => state !== "silent")
+    );
   }
 
   /** Returns whether a server on this host is scanning with a key. */
@@ -99,13 +105,13 @@ export class KeyKeeper implements AsyncDisposable {
     return this.slots.running.get(slot)?.isActive ?? this.#previous.get(slot)?.state === "active";
   }
 
-  /** Returns whether this host holds a key in an earlier release's enclave. */
+  /** Returns whether a key is in an earlier release's enclave, on this host or else only on another. */
   isOutdated(key: string): boolean {
     const slot = this.findSlot(key);
-    return slot !== undefined && this.#previous.has(slot);
+    return slot === undefined ? this.isStranded(key) : this.#previous.has(slot);
   }
 
-  /** Returns whether a running host lacks a key that it can never copy, because only another release's enclave has it. */
+  /** Returns whether a running host lacks a key that it can never copy, because only an earlier release's enclave has it. */
   isStranded(key: string): boolean {
     const own = { enclave: this.options.enclaveIds.ingest, servers: this.#listServers() };
     return isStranded(key, [own, ...this.hosts.filter(({ isRunning }) => isRunning)]);
@@ -257,11 +263,6 @@ export class KeyKeeper implements AsyncDisposable {
       }
       if (this.listHolders(key).length === 0)
         this.#report(`no running host has the ingress key ${key}`, RESTORE_ADVICE, "restoreKey");
-      else if (this.findSlot(key) === undefined && this.isStranded(key))
-        this.#report(
-          `cannot copy the ingress key ${key}, which another release's enclave has sealed`,
-          "keep the host that has it running; upgrade every host and run mobilecoin fog rotate --if-outdated there, and then wait until the rotation ends",
-        );
     }
   }
 

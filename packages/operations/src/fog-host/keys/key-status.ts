@@ -7,9 +7,9 @@ export const keyStatusSchema = z.object({
       key: z.string(),
       remainingBlocks: z.number().optional(),
       isActiveHere: z.boolean(),
-      /** Whether an earlier release's enclave holds the key on this host. */
+      /** Whether an earlier release's enclave holds the key. */
       isOutdated: z.boolean().optional(),
-      /** Whether a running host can never copy the key, because another release's enclave has it. */
+      /** Whether a running host can never copy the key, because only an earlier release's enclave has it. */
       isStranded: z.boolean().optional(),
       isMissing: z.boolean().optional(),
     }),

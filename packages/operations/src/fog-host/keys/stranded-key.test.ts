@@ -15,6 +15,11 @@ test.for([
     hosts: [holding("old"), holding("old")],
     expected: false,
   },
+  {
+    title: "a host has not been upgraded",
+    hosts: [holding("new"), { enclave: "old", servers: [] }],
+    expected: false,
+  },
   { title: "no host has it", hosts: [holding("new", "next")], expected: false },
 ])("whether a key is stranded if $title", ({ hosts, expected }) => {
   expect(isStranded("key", hosts)).toBe(expected);

@@ -1,14 +1,13 @@
 interface KeyHost {
-  /** The ingest enclave of the host's release, which is the only one into which it copies keys. */
+  /** The ingest enclave of the host's release. Only the keys in that enclave can be copied. */
   readonly enclave?: string | undefined;
   readonly servers: readonly { readonly key: string; readonly enclave: string }[];
 }
 
-/** Returns whether one of the hosts has a key that another can never copy, as after a host joins during an upgrade. */
+/** Returns whether a host lacks a key that only previous releases' servers have, as after it joins during an upgrade. */
 export function isStranded(key: string, hosts: readonly KeyHost[]): boolean {
-  const holders = hosts.flatMap(({ servers }) => servers).filter((server) => server.key === key);
-  if (holders.length === 0) return false;
-  return hosts
-    .filter(({ servers }) => servers.every((server) => server.key !== key))
-    .some(({ enclave }) => holders.every((holder) => holder.enclave !== enclave));
+  const holds = ({ servers }: KeyHost) => servers.some((server) => server.key === key);
+  const canShare = ({ enclave, servers }: KeyHost) =>
+    servers.some((server) => server.key === key && server.enclave === enclave);
+  return hosts.some(holds) && !hosts.every(holds) && !hosts.some(canShare);
 }
