@@ -181,7 +181,7 @@ test.skipIf(!hasPostgres())(
     // A blank host replaces the second one. It cannot copy the old key, and that is not a problem that an operator could fix.
     await stop("second", "SIGKILL");
     renameSync(join(cwd, "second"), join(cwd, "lost"));
-    await fog("second", `${joining} ${secondAddresses}`).succeeds();
+    await poll(() => fog("second", `${joining} ${secondAddresses}`).ended).toMatchObject({ status: 0 });
     await start("second");
     for (const host of HOSTS) {
       await poll(() => fog(host, "status").ended).toMatchObject({
