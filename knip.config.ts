@@ -23,6 +23,7 @@ const config: KnipConfig = {
     "helm",
     "ip",
     "script",
+    "strace",
     "jq",
     "ldd",
     "mdb_dump",

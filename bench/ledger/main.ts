@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { growLedger } from "../../test/testkit/ledger/synthetic-ledger.ts";
+import { countExportFlushes } from "./measure-export.ts";
 import { measureUse, measureVerifying, type UseFigures } from "./measure-ledger.ts";
 import type { VerifyCost } from "./verify-process.ts";
 
@@ -15,6 +16,7 @@ Generates a ledger and runs the steps in --steps (default: use,verify) at each s
   use     append a block of ten outputs, build a membership proof, scan the latest outputs for an account, and open the
           ledger as a node does at startup
   verify  verify the entire ledger
+  export  count the flushes per block of ledger export; it needs strace
   none    only generate the ledger
 Ten million outputs take several minutes and 10 GB in --folder (default: the temporary directory), which is freed on exit. With
 --ledger, the ledger is kept in that directory and the next run extends it.
@@ -36,11 +38,11 @@ const sizes = options.outputs.split(",").map(Number);
 const steps = options.steps.split(",");
 const isRight =
   sizes.every((size, i) => size % 1_000 === 0 && size >= 10_000 && size > (sizes[i - 1] ?? 0)) &&
-  steps.every((step) => ["use", "verify", "none"].includes(step));
+  steps.every((step) => ["use", "verify", "export", "none"].includes(step));
 if (options.help || !isRight) {
   if (!options.help)
     process.stderr.write(
-      "--outputs must list increasing multiples of 1000, each at least 10000; --steps accepts use, verify and none\n",
+      "--outputs must list increasing multiples of 1000, each at least 10000; --steps accepts use, verify, export and none\n",
     );
   process.stdout.write(USAGE);
   process.exit(options.help ? 0 : 2);
@@ -57,6 +59,7 @@ interface LedgerMeasurements {
   readonly outputs: number;
   readonly use: UseFigures | undefined;
   readonly verify: VerifyCost | undefined;
+  readonly exportFlushes: number | undefined;
 }
 
 type Column = readonly [name: string, text: (measurements: LedgerMeasurements) => string | undefined];
@@ -85,6 +88,7 @@ const columns: readonly Column[] = [
   verifyColumn("CPU time", ({ cpuSeconds }, outputs) => perOutput(cpuSeconds, outputs)),
   verifyColumn("private memory", ({ privateBytes }) => megabytes(privateBytes)),
   verifyColumn("with mapped pages", ({ peakBytes }) => megabytes(peakBytes)),
+  ["export", ({ exportFlushes }) => exportFlushes?.toFixed(2).concat(" flushes/block")],
 ];
 
 const directory = options.ledger ?? mkdtempSync(join(options.folder, "bench-ledger-"));
@@ -98,8 +102,9 @@ for (const size of sizes) {
   process.stderr.write(`the ledger has ${outputs} outputs\n`);
   // Verify first, because the "use" step appends blocks.
   const verify = steps.includes("verify") ? await measureVerifying(directory) : undefined;
+  const exportFlushes = steps.includes("export") ? await countExportFlushes(directory) : undefined;
   const use = steps.includes("use") ? await measureUse(directory) : undefined;
-  results.push({ outputs, use, verify });
+  results.push({ outputs, use, verify, exportFlushes });
 }
 if (options.json) process.stdout.write(`${JSON.stringify({ results })}\n`);
 else {

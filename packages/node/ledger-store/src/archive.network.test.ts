@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync 
 import { readFile } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import {
   archiveBlockPath,
   encodeArchiveBlock,
@@ -78,6 +78,23 @@ describe("archive directories", () => {
     expect(nextBlockToExport(store, archive())).toBe(3n);
     expect(await exportArchive(store, archive())).toBe(4);
     expect(await exportArchive(store, archive())).toBe(0);
+  });
+
+  test("are completed after a power failure has lost some files of the last batch, and a kill has left partial ones", async () => {
+    await exportArchive(store, archive(), { mergeBuckets: [] });
+    for (const index of [0n, 3n, 6n]) rmSync(fileOf(index));
+    for (const index of [3n, 6n]) writeFileSync(`${fileOf(index)}.part`, "partial");
+
+    expect(await exportArchive(store, archive(), { mergeBuckets: [] })).toBe(3);
+    const paths = chain.map(({ block }) => fileOf(block.index));
+    expect(await Array.fromAsync(readArchiveFiles(paths))).toEqual(chain);
+    expect(readdirSync(dirname(fileOf(0n)))).toHaveLength(chain.length);
+  });
+
+  test("keep no partial file, and no later block, if one file of a batch cannot be written", async () => {
+    mkdirSync(`${fileOf(3n)}.part`, { recursive: true });
+    await expect(exportArchive(store, archive())).rejects.toMatchObject({ area: "archive", code: "IO" });
+    expect(readdirSync(dirname(fileOf(0n)))).toEqual([`${basename(fileOf(3n))}.part`]);
   });
 
   test("are not reread by the exporter that just wrote them", async () => {

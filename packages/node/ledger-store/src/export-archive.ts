@@ -1,4 +1,5 @@
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { compareBytes } from "@mobilecoin-ts/crypto";
 import {
   archiveBlockPath,
@@ -7,11 +8,16 @@ import {
   LedgerError,
   mergedArchivePath,
 } from "@mobilecoin-ts/ledger";
-import { pathExists, writeFileAtomically } from "@mobilecoin-ts/runtime/files";
+import { pathExists, writeFileAtomically, writeFilesAtomically } from "@mobilecoin-ts/runtime/files";
 import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 import type { LedgerStore } from "./ledger-store.ts";
 import { mergedArchiveParts } from "./merged-archive.ts";
 import { decodeSingle, readArchiveFile } from "./read-archive-files.ts";
+
+/** The most block files that share a directory's flush. A batch never crosses a multiple of it, and so stays in one directory. */
+const BATCH_BLOCKS = 64n;
+/** A batch also ends at this size, which bounds the export's memory. */
+const BATCH_BYTES = 16 * 1024 * 1024;
 
 export interface ExportArchiveOptions {
   /** The sizes of the merged files to write, in blocks. Sizes 0 and 1 are ignored. */
@@ -28,14 +34,14 @@ export interface ExportArchiveOptions {
   }) => void;
 }
 
-/** Writes a file atomically. Throws `IO` on failure, or the signal's reason if it has been aborted. */
-async function writeArchiveFile(
+/** Waits for a write. Throws `IO` on failure, or the signal's reason if it has been aborted. */
+async function awaitWrite(
   path: string,
-  content: Uint8Array | AsyncIterable<Uint8Array>,
+  write: Promise<void>,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   try {
-    await writeFileAtomically(path, content);
+    await write;
   } catch (cause) {
     signal?.throwIfAborted();
     throw new LedgerError("archive", "IO", `cannot write ${path}; the files written before it are intact`, {
@@ -79,30 +85,56 @@ export async function exportArchive(
 ): Promise<number> {
   const { signal } = options;
   const buckets = (options.mergeBuckets ?? DEFAULT_MERGE_BUCKETS).filter((size) => size > 1n);
-  let written = 0;
   const next = nextBlockToExport(store, directory);
-  if (next > 0n && options.isContinued !== true) await requireSameChain(store, directory, next - 1n);
-  for (let index = next; index < store.blockCount(); index++) {
+  const isResumed = next > 0n && options.isContinued !== true;
+  if (isResumed) await requireSameChain(store, directory, next - 1n);
+
+  let written = 0;
+  // A power failure can leave gaps in the last batch.
+  for (let index = isResumed ? next - 1n - ((next - 1n) % BATCH_BLOCKS) : next; index < store.blockCount();) {
+    const batchDirectory = dirname(join(directory, archiveBlockPath(index)));
+    const batch = new Map<string, Uint8Array>();
+    let bytes = 0;
     signal?.throwIfAborted();
-    // Write the single-block file last, because a resumed export treats it as the sign that the block is complete.
-    for (const size of buckets) {
-      if ((index + 1n) % size !== 0n) continue;
-      const first = index + 1n - size;
-      await writeArchiveFile(
-        join(directory, mergedArchivePath(size, first)),
-        mergedArchiveParts(store, size, first, signal),
-        signal,
-      );
-    }
-    await writeArchiveFile(
-      join(directory, archiveBlockPath(index)),
-      encodeArchiveBlock(store.blockData(index)),
-      signal,
+    do {
+      const path = join(directory, archiveBlockPath(index));
+      if (index >= next || !archivePathExists(path)) {
+        // The block's own file comes last, because a resumed export treats it as the sign that the block is complete.
+        await writeMergedFiles(store, directory, buckets, index, signal);
+        await setImmediate();
+        const content = encodeArchiveBlock(store.blockData(index));
+        batch.set(basename(path), content);
+        bytes += content.length;
+        options.onProgress?.({ blockIndex: index, blockCount: store.blockCount() });
+      }
+      index++;
+    } while (
+      index < store.blockCount() &&
+      index % BATCH_BLOCKS !== 0n &&
+      bytes < BATCH_BYTES &&
+      !signal?.aborted
     );
-    written += 1;
-    options.onProgress?.({ blockIndex: index, blockCount: store.blockCount() });
+    if (batch.size === 0) continue;
+
+    await awaitWrite(batchDirectory, writeFilesAtomically(batchDirectory, batch), signal);
+    written += batch.size;
   }
   return written;
+}
+
+/** Writes the merged files that end with a block. */
+async function writeMergedFiles(
+  store: LedgerStore,
+  directory: string,
+  buckets: readonly bigint[],
+  index: BlockIndex,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  for (const size of buckets.filter((one) => (index + 1n) % one === 0n)) {
+    const first = index + 1n - size;
+    const path = join(directory, mergedArchivePath(size, first));
+    await awaitWrite(path, writeFileAtomically(path, mergedArchiveParts(store, size, first, signal)), signal);
+  }
 }
 
 async function requireSameChain(store: LedgerStore, directory: string, index: bigint): Promise<void> {

@@ -1,3 +1,8 @@
 export { FileLock } from "./file-lock.ts";
 export { pathExists } from "./path-exists.ts";
-export { syncDirectory, writeFileAtomically, writeFileAtomicallySync } from "./write-file-atomically.ts";
+export {
+  syncDirectory,
+  writeFileAtomically,
+  writeFileAtomicallySync,
+  writeFilesAtomically,
+} from "./write-file-atomically.ts";

@@ -73,6 +73,30 @@ export async function writeFileAtomically(
 }
 
 /**
+ * Works like `writeFileAtomically` for several files in one directory, but syncs them concurrently, and the directory once.
+ * The files appear in order. If the power fails before the call returns, any of them may be missing, but none is partial.
+ */
+export async function writeFilesAtomically(
+  directory: string,
+  files: ReadonlyMap<string, Uint8Array>,
+): Promise<void> {
+  await mkdir(directory, { recursive: true });
+  const paths = [...files].map(([name, content]) => ({ path: join(directory, name), content }));
+  try {
+    const writes = paths.map(({ path, content }) => writeFile(`${path}.part`, content, { flush: true }));
+    // A write that is still running could create its file after the cleanup.
+    await Promise.allSettled(writes);
+    await Promise.all(writes);
+    for (const { path } of paths) await renameWithRetry(`${path}.part`, path);
+  } catch (error) {
+    // The write's error is the one to report.
+    await Promise.allSettled(paths.map(({ path }) => rm(`${path}.part`, { force: true })));
+    throw error;
+  }
+  await syncDirectory(directory);
+}
+
+/**
  * Writes a small file as durably as `writeFileAtomically`, in a directory that exists. Several processes may write the
  * same path concurrently.
  *
