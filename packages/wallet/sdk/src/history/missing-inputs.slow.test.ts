@@ -42,7 +42,8 @@ const OPERATIONS: Record<string, Operation> = {
 test.for(Object.keys(OPERATIONS))("a %s whose input the wallet lacks is incomplete", async (name) => {
   const network = await MemoryFogNetwork.create();
   const account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
-  network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(40).fill(1n));
+  // Among few outputs, the taker's input would too often be the lowest member of the offer's ring.
+  network.fund(AccountKey.random().defaultSubaddress, Array<bigint>(240).fill(1n));
   network.fund(bob.defaultSubaddress, [2n * price.value], 1n);
   network.fund(account.defaultSubaddress, [2n * price.value], 1n);
   if (["sweep", "merge"].includes(name)) network.fund(account.defaultSubaddress, [MOB]);
