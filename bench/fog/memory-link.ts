@@ -106,7 +106,9 @@ export class MemoryLink implements Disposable {
         ? (await this.#hold({ blockCount: request }, signal)).blockCount
         : this.#hold(request, signal);
     const heldRequests = { chainId: CHAIN_ID, view: createHold(), ledger: createHold() };
-    return Object.assign(network, { heldRequests });
+    // A real connection has this method, without which a wallet never reuses a quote.
+    const readNodeStatus = () => this.#travel().then(() => nodes.lastBlockInfo());
+    return Object.assign(network, { heldRequests, readNodeStatus });
   }
 
   #travel(): Promise<void> {

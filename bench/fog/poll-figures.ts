@@ -2,17 +2,20 @@
 import { randomBytes } from "node:crypto";
 import type { OpenWallet } from "@mobilecoin-ts/sdk";
 import { blockVersion, createTxOut } from "@mobilecoin-ts/transaction";
+import { median } from "../../test/testkit/runs/median.ts";
 import type { Figure } from "./figure.ts";
 import { MemoryLink, type Traffic } from "./memory-link.ts";
+import { walletCallFigures } from "./wallet-call-figures.ts";
 
 const MOB = 10n ** 12n;
 const SMALL_WALLET_OUTPUTS = 10;
+const CPU_BASELINE_OUTPUTS = 100;
 const MERGE = { outputs: 120, needed: 100n };
 /** A wallet that follows blocks catches up with Fog view at multiples of this block count. */
 const CATCH_UP_BLOCKS = 32;
 const MEASURED_BLOCKS = 2 * CATCH_UP_BLOCKS;
-/** It is long enough for a sync, and too short for a held request to expire. */
-const BLOCK_INTERVAL_MS = 10_000;
+/** It is long enough for a sync, and short enough that most blocks cause no periodic save, whose cost grows with the wallet. */
+const BLOCK_INTERVAL_MS = 3_000;
 const DAY_MS = 86_400_000;
 
 /** @param outputs The number of unspent outputs in the large wallet. */
@@ -24,9 +27,15 @@ export async function pollFigures(outputs: number): Promise<Figure[]> {
     ...small.figures,
     ...large.figures,
     { name: "poll.block.growth", value: large.blockBytes / small.blockBytes, unit: "×" },
+    {
+      name: "poll.block.cpu.growth",
+      value: large.blockCpuMs / (await measureSyncs(CPU_BASELINE_OUTPUTS)).blockCpuMs,
+      unit: "×",
+    },
     { name: "poll.idle.requests", value: idle.requests, unit: "per day" },
     { name: "poll.idle.bytes", value: idle.bytes, unit: "bytes per day" },
     { name: `poll.merge.${MERGE.needed}`, value: await countMergeRoundTrips(), unit: "round trips" },
+    ...(await walletCallFigures()),
   ];
 }
 
@@ -38,10 +47,11 @@ async function measureSyncs(outputs: number) {
   const { total } = wallet.snapshot.balance();
   if (total !== BigInt(outputs) * MOB) throw new Error(`expected ${outputs} MOB, got ${total} picoMOB`);
 
+  const cpuTimes: number[] = [];
   const blocks = await whileVisible(link, wallet, async () => {
     while (Number(wallet.blockCount) % CATCH_UP_BLOCKS !== 0) await followPayment(link, wallet);
     return link.measure(async () => {
-      for (let i = 0; i < MEASURED_BLOCKS; i++) await followPayment(link, wallet);
+      for (let i = 0; i < MEASURED_BLOCKS; i++) cpuTimes.push(await followPayment(link, wallet));
     });
   });
   appendPayment(link);
@@ -55,7 +65,7 @@ async function measureSyncs(outputs: number) {
     { name: `${name}.block`, value: blockBytes, unit: "bytes" },
     { name: `${name}.query`, value: query.bytes, unit: "bytes" },
   ];
-  return { figures, blockBytes };
+  return { figures, blockBytes, blockCpuMs: median(cpuTimes) };
 }
 
 async function measureIdleDay(): Promise<Traffic> {
@@ -100,12 +110,18 @@ function appendPayment(link: MemoryLink): bigint {
   return index + 1n;
 }
 
-/** Announces a payment and waits for the block interval. Throws unless the wallet has synced the block by then. */
-async function followPayment(link: MemoryLink, wallet: OpenWallet): Promise<void> {
+/**
+ * Announces a payment and waits for the block interval. Returns this thread's CPU time during it, in
+ * milliseconds. Throws unless the wallet has synced the block within the interval.
+ */
+async function followPayment(link: MemoryLink, wallet: OpenWallet): Promise<number> {
   const blockCount = appendPayment(link);
+  const start = process.threadCpuUsage();
   await link.clock.sleep(BLOCK_INTERVAL_MS);
+  const { user, system } = process.threadCpuUsage(start);
   if (wallet.blockCount !== blockCount)
     throw new Error(`expected ${blockCount} synced blocks, got ${wallet.blockCount}`);
+  return (user + system) / 1000;
 }
 
 /** Returns the result of `run`, during which the wallet syncs on its default schedule. Throws if a sync fails. */

@@ -405,7 +405,8 @@ describe("a wallet that follows blocks", () => {
     const { fog } = await followUpTo(5, () => [0n]);
     const [first, second] = [await fog.sync(), await fog.sync()];
     for (const { messages } of [first, second]) expect(listServices(messages)).toEqual(["ledger", "view"]);
-    expect([first.messages[0], second.bytes < 500]).toEqual([second.messages[0], true]);
+    const findView = ({ messages }: typeof first) => messages.find((message) => message.startsWith("view"));
+    expect([findView(first), second.bytes < 500]).toEqual([findView(second), true]);
   });
 
   test("has the snapshot of a wallet that queries, also after a restart in any block", async () => {

@@ -9,6 +9,7 @@ import { attachToken, NO_BALANCE } from "./no-balance.ts";
 import { isGift, type UnverifiedTxOut, type WalletTxOut } from "./outputs/wallet-tx-out.ts";
 import { groupPaidRequests, type RequestPayment } from "./paid-requests.ts";
 import { type Coverage, limitCoverage } from "./state/coverage.ts";
+import { sumByToken } from "./state/owned-outputs.ts";
 
 /** The maximum number of blocks that a snapshot can fall behind before it is reported as lagging. */
 const LAG_LIMIT = 2n;
@@ -52,6 +53,7 @@ interface SnapshotOptions {
   /** Returns all outputs. The list includes spent outputs, so this function is called only on demand. */
   readonly outputs: () => readonly WalletTxOut[];
   readonly isPaged: boolean;
+  /** Consecutive snapshots share this list until it changes. */
   readonly unspent: readonly WalletTxOut[];
   /** The ids of the tokens that occur in `outputs`. */
   readonly tokenIds: readonly bigint[];
@@ -59,8 +61,8 @@ interface SnapshotOptions {
   readonly heights: ServiceHeights;
   /** Whether the wallet has yet to learn the quorum's height. */
   readonly awaitsQuorum: boolean;
-  /** The outputs that are available for new payments. */
-  readonly spendable: ReadonlySet<WalletTxOut>;
+  /** The outputs in `unspent` that are not available for new payments. */
+  readonly unavailable: ReadonlySet<WalletTxOut>;
   /** Throws if the app must choose whether to trust Fog before it calls this method. */
   readonly requireTrustChoice: ((method: string) => void) | undefined;
 }
@@ -88,10 +90,11 @@ export class Snapshot {
   /** The balances by token id. */
   readonly balances: ReadonlyMap<bigint, Balance>;
   readonly #options: SnapshotOptions;
+  #unspent: readonly WalletTxOut[] | undefined;
 
   constructor(options: SnapshotOptions) {
     preventProxy(this, "Snapshot");
-    const { blockCount, coverage, unspent, unverified, heights } = options;
+    const { blockCount, coverage, unverified, heights } = options;
     this.#options = options;
     this.blockCount = blockCount;
     this.coverage = limitCoverage(coverage, blockCount);
@@ -100,7 +103,7 @@ export class Snapshot {
     const behind = heights.known > blockCount ? heights.known - blockCount : 0n;
     const isLagging = behind > LAG_LIMIT || options.awaitsQuorum;
     this.freshness = { ...heights, behind, isLagging, coverage: coverage.kind };
-    this.balances = balancesOf(sharesOf(unspent, options), options.tokenIds);
+    this.balances = balancesOf(listTokenShares(options), options.tokenIds);
   }
 
   /**
@@ -113,7 +116,8 @@ export class Snapshot {
 
   /** The unspent outputs, oldest first, including those that are reserved for payments, gifts or offers. */
   get unspent(): readonly WalletTxOut[] {
-    return this.#options.unspent;
+    this.#unspent ??= [...this.#options.unspent];
+    return this.#unspent;
   }
 
   /**
@@ -253,10 +257,15 @@ export class Snapshot {
           : { ...output, spentIn: undefined, spentAt: undefined },
       );
     const unverified = this.unverified.filter((output) => output.blockIndex < blockCount);
+    const unspent = outputs.filter(({ spentIn }) => spentIn === undefined);
+    const available = new Set(
+      this.#options.unspent.filter((output) => !this.#options.unavailable.has(output)),
+    );
     return new Snapshot({
       ...this.#options,
       ...{ blockCount, unverified, outputs: () => outputs },
-      unspent: outputs.filter(({ spentIn }) => spentIn === undefined),
+      unspent,
+      unavailable: new Set(unspent.filter((output) => !available.has(output))),
       tokenIds: outputs.map(({ amount }) => amount.tokenId),
     });
   }
@@ -280,6 +289,7 @@ export function takeSnapshot(
       ? outputs
       : outputs.filter((output) => !isGift(output));
   const unverified = selectFunds(source.outputs.unverified);
+  const unspent = selectFunds(source.outputs.sharedUnspent);
   const readOutputs = source.outputs.captureOutputs();
   let outputs: readonly WalletTxOut[] | undefined;
   const untracked = [
@@ -298,25 +308,41 @@ export function takeSnapshot(
     awaitsQuorum: source.followsQuorum === true && source.heights.known === 0n,
     requireTrustChoice,
     isPaged: source.outputs.history.isPaged,
-    unspent: selectFunds(source.outputs.unspent()),
-    spendable: new Set(source.outputs.spendable().filter((output) => !isReserved(output))),
+    unspent,
+    unavailable: new Set(
+      unspent.filter((output) => source.outputs.isSpentSince(output) || isReserved(output)),
+    ),
   });
 }
 
-/** An output and its contribution to the balance of its token. */
-type Share = readonly [output: UnverifiedTxOut, balance: Balance];
+/** A contribution to the balance of a token. */
+type Share = readonly [owner: { readonly amount: Pick<Amount, "tokenId"> }, balance: Balance];
 
-function sharesOf(
-  outputs: readonly WalletTxOut[],
-  { unverified, spendable }: SnapshotOptions,
-): readonly Share[] {
+/** The sums of each shared list of unspent outputs, so that a block which changes none of them adds nothing up. */
+const SUMS = new WeakMap<readonly WalletTxOut[], ReadonlyMap<bigint, bigint>>();
+
+function listTokenShares({ unspent, unavailable, unverified }: SnapshotOptions): readonly Share[] {
+  const sums = SUMS.get(unspent) ?? sumByToken(unspent);
+  SUMS.set(unspent, sums);
+  const held = sumByToken([...unavailable]);
+  const shares = [...sums].map(([tokenId, total]): Share => {
+    const spendable = total - (held.get(tokenId) ?? 0n);
+    return [{ amount: { tokenId } }, { total, spendable, unverified: 0n }];
+  });
+  return [...shares, ...unverified.map(toUnverifiedShare)];
+}
+
+function toUnverifiedShare(output: UnverifiedTxOut) {
+  return [output, { ...NO_BALANCE, unverified: output.amount.value }] as const;
+}
+
+function sharesOf(outputs: readonly WalletTxOut[], { unverified, unavailable }: SnapshotOptions) {
   return [
-    ...outputs.map((output): Share => {
-      const { value } = output.amount;
-      const total = output.spentIn === undefined ? value : 0n;
-      return [output, { total, spendable: spendable.has(output) ? value : 0n, unverified: 0n }];
+    ...outputs.map((output) => {
+      const total = output.spentIn === undefined ? output.amount.value : 0n;
+      return [output, { total, spendable: unavailable.has(output) ? 0n : total, unverified: 0n }] as const;
     }),
-    ...unverified.map((output): Share => [output, { ...NO_BALANCE, unverified: output.amount.value }]),
+    ...unverified.map(toUnverifiedShare),
   ];
 }
 

@@ -102,7 +102,7 @@ export class Pipeline {
     const settler = new Settler(account, ledger, journal, sync);
     const seriesLocks = new SeriesLocks(account, ledger);
     const drafter = new Drafter({ ...options, journal, settler, seriesLocks, planner });
-    this.tracker = new Tracker({ ...options, journal, planner, drafter, settler });
+    this.tracker = new Tracker({ ...options, journal, planner, drafter, settler, ledger });
     this.#takeover = new Takeover({
       journal,
       tracker: this.tracker,

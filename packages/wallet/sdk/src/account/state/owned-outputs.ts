@@ -90,6 +90,7 @@ export abstract class OwnedOutputs {
   #revision = 0;
   #hasDroppedCopies = false;
   #captured: (() => readonly WalletTxOut[]) | undefined;
+  #sortedUnspent: readonly WalletTxOut[] | undefined;
 
   /** Restores everything in `stored` except `unclaimed`, which the subclass adds. */
   constructor(view: ViewAccountKey, { outputs, history, tokenIds, changeKeys }: StoredOutputs) {
@@ -176,10 +177,13 @@ export abstract class OwnedOutputs {
 
   /** Returns the unspent outputs, oldest first, optionally filtered by token. */
   unspent(tokenId?: bigint): WalletTxOut[] {
-    const unspent = [...this.#unspent.values()];
-    return sortOldestFirst(
-      unspent.filter(({ amount }) => tokenId === undefined || amount.tokenId === tokenId),
-    );
+    return this.sharedUnspent.filter(({ amount }) => tokenId === undefined || amount.tokenId === tokenId);
+  }
+
+  /** @internal The unspent outputs, oldest first. The list keeps its identity until they change, so never hand it to an app. */
+  get sharedUnspent(): readonly WalletTxOut[] {
+    this.#sortedUnspent ??= sortOldestFirst([...this.#unspent.values()]);
+    return this.#sortedUnspent;
   }
 
   /**
@@ -187,7 +191,12 @@ export abstract class OwnedOutputs {
    * later block.
    */
   spendable(tokenId?: bigint): WalletTxOut[] {
-    return this.unspent(tokenId);
+    return this.unspent(tokenId).filter((output) => !this.isSpentSince(output));
+  }
+
+  /** @internal Returns whether an output that is unspent at `blockCount` is known to be spent in a later block. */
+  isSpentSince(_output: WalletTxOut): boolean {
+    return false;
   }
 
   /** Returns the sum of the unspent outputs by token id, in smallest units. */
@@ -430,6 +439,7 @@ export abstract class OwnedOutputs {
       this.#tokenIds.add(amount.tokenId);
     this.#firstUntracked = undefined;
     this.#captured = undefined;
+    this.#sortedUnspent = undefined;
     this.revise();
     for (const watcher of this.#removalWatchers) watcher();
   }
@@ -512,6 +522,7 @@ export abstract class OwnedOutputs {
       this.history.addSpent(output, output.spentIn);
     }
     this.#captured = undefined;
+    this.#sortedUnspent = undefined;
     this.revise();
     this.#notify({ state: "owned", output });
   }
@@ -563,7 +574,8 @@ function earlier(a: bigint, b: bigint): bigint {
   return a < b ? a : b;
 }
 
-function sumByToken(outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {
+/** Returns the sum of these outputs by token id. */
+export function sumByToken(outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {
   const sums = new Map<bigint, bigint>();
   for (const { amount } of outputs) sums.set(amount.tokenId, (sums.get(amount.tokenId) ?? 0n) + amount.value);
   return sums;

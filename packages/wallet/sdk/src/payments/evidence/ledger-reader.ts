@@ -46,7 +46,7 @@ export interface OwnedView
 }
 
 /** The queries about the synced ledger that evidence depends on. */
-export interface LedgerView extends Omit<LedgerReader, "lookup" | "owned"> {
+export interface LedgerView extends Omit<LedgerReader, "lookup" | "owned" | "prefetch"> {
   readonly owned: OwnedView;
   /** Returns the stored terms of a dedicated lock. Only a view that cannot download the lock defines this method. */
   findLockTerms?(publicKey: Uint8Array): Promise<LockTerms | undefined>;
@@ -127,6 +127,11 @@ export class LedgerReader {
     const block = await this.#block(blockIndex);
     if (block === undefined) return (publicKey) => this.#fetch(publicKey, blockIndex);
     return async (publicKey) => block.outputs.get(bytesToHex(publicKey));
+  }
+
+  /** Starts downloading a block for `contentsOf`, which reports a failure if it needs that block. */
+  prefetch(blockIndex: BlockIndex): void {
+    this.#block(blockIndex).catch(() => {});
   }
 
   /**

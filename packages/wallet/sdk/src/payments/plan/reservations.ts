@@ -24,6 +24,7 @@ class HolderIndex {
   }
 
   get(key: Uint8Array): PaymentRecord | undefined {
+    if (this.#records.size === 0) return undefined;
     return this.#prefixes.has(prefixOf(key)) ? this.#records.get(bytesToHex(key)) : undefined;
   }
 }

@@ -31,6 +31,8 @@ export class FogOutputs extends OwnedOutputs {
   #unqueried: readonly bigint[] = [];
   /** The key images, in hex, of outputs that were spent after the synced `blockCount`. */
   #spentSince: ReadonlySet<string> = new Set();
+  /** The list that `take` has last applied completely, and the resulting revision. */
+  #taken: { readonly txOuts: FogSnapshot["txOuts"]; readonly revision: number } | undefined;
 
   constructor(view: ViewAccountKey, stored: StoredState, firstBlock: BlockIndex) {
     super(view, stored);
@@ -64,8 +66,8 @@ export class FogOutputs extends OwnedOutputs {
     };
   }
 
-  override spendable(tokenId?: bigint): WalletTxOut[] {
-    return this.unspent(tokenId).filter(({ keyImage }) => !this.#spentSince.has(bytesToHex(keyImage)));
+  override isSpentSince({ keyImage }: WalletTxOut): boolean {
+    return this.#spentSince.size > 0 && this.#spentSince.has(bytesToHex(keyImage));
   }
 
   /** Resets the coverage for a scan that starts over. Outputs that were already recovered are kept. */
@@ -98,7 +100,9 @@ export class FogOutputs extends OwnedOutputs {
   listUnknownKeys({ txOuts, markers, unclaimed }: FogSnapshot): Uint8Array[] {
     if (!this.history.isPaged) return [];
     const newUnclaimed = unclaimed.filter(({ publicKey }) => !this.hasInMemory(publicKey));
-    const newOwned = txOuts.filter(({ publicKey }) => this.findUnspentByPublicKey(publicKey) === undefined);
+    const newOwned = this.#omitTaken(txOuts).filter(
+      ({ publicKey }) => this.findUnspentByPublicKey(publicKey) === undefined,
+    );
     return [...newOwned, ...markers, ...newUnclaimed].map(({ publicKey }) => publicKey);
   }
 
@@ -155,7 +159,7 @@ export class FogOutputs extends OwnedOutputs {
         this.putUnclaimed({ ...foundTxOut(txOut), spendPublicKey: txOut.spendPublicKey });
     }
     const spentSince = new Set<string>();
-    for (const txOut of txOuts) {
+    for (const txOut of this.#omitTaken(txOuts)) {
       const { keyImage, spent, subaddressIndex } = txOut;
       const isSpent = spent !== undefined && spent.blockIndex < blockCount;
       if (spent !== undefined && !isSpent) spentSince.add(bytesToHex(keyImage));
@@ -168,7 +172,13 @@ export class FogOutputs extends OwnedOutputs {
     this.#spentSince = spentSince;
     this.#blockCount = blockCount;
     this.#recoveredBlockCount = recoveredBlockCount;
+    this.#taken = spentSince.size === 0 ? { txOuts, revision: this.revision } : undefined;
     return true;
+  }
+
+  /** Returns no outputs if neither the list nor this state has changed, as after most blocks, and otherwise all. */
+  #omitTaken(txOuts: FogSnapshot["txOuts"]): FogSnapshot["txOuts"] {
+    return this.#taken?.txOuts === txOuts && this.#taken.revision === this.revision ? [] : txOuts;
   }
 }
 

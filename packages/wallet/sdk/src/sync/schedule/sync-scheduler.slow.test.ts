@@ -284,11 +284,11 @@ test("a completed held request does not raise the limit of key images, which onl
   memory.fund(wallet.address, Array<bigint>(300).fill(1n));
   fog.view++;
   fog.ledger++;
-  expect(await readSizes()).toEqual([256, 256]);
+  expect(await readSizes()).toEqual([0, 256, 256]);
   fog.respond = undefined;
   await advance(90);
   addBlock(false);
-  expect(await readSizes()).toEqual([256, 256]);
+  expect(await readSizes()).toEqual([0, 256, 256]);
 });
 
 test("a stalled Fog is detected while it holds requests", async () => {
@@ -832,8 +832,14 @@ describe("a payment after a quote", () => {
     },
   );
 
-  test("syncs if no request is held", async () => {
-    const { readCalls } = await review({ holdRequests: false });
+  test("skips its sync for a minute if no request is held", async () => {
+    const { wallet, payee, readCalls } = await review({ holdRequests: false });
+    await advance(55);
+    const calls = await readCalls();
+    expect(calls.slice(0, 4).sort()).toEqual(["Auth", "ClientTxPropose", "GetLastBlockInfo", "GetOutputs"]);
+
+    await wallet.quote(payee);
+    await advance(65);
     expect(await readCalls()).toEqual(FULL_PATH);
   });
 
