@@ -18,6 +18,7 @@ import { connectionGuard } from "../resources/connection-guard.ts";
 import type { Admission } from "./admission.ts";
 import { callLimit } from "./call-limit.ts";
 import { callObserver } from "./call-observer.ts";
+import { ConnectionDrain } from "./connection-drain.ts";
 import { type CorsPolicy, normalizeCors } from "./cors.ts";
 import { HeldRequests } from "./held-requests.ts";
 import type { HttpAnswer } from "./http-pages.ts";
@@ -84,10 +85,7 @@ export interface ServerOptions extends Pick<UnsentResponseOptions, "maxUnsentByt
   readonly maxCalls?: number;
   /** @internal Whether the routes include held requests, which then get their own limit and additional connections. */
   readonly holdsRequests?: boolean;
-  /**
-   * @internal Returns whether a load balancer should move this server's clients. Each connection that is open at such a moment closes
-   * after its next request, even if the server has recovered by then, because that client's newer connections may lead elsewhere.
-   */
+  /** @internal Returns whether a load balancer should move this server's clients. See `ConnectionDrain`. */
   readonly isDraining?: () => boolean;
   readonly maxHeaderBytes?: number;
   /** The timeout for the TLS handshake, the HTTP/2 settings, and the HTTP/1.1 request line and headers. */
@@ -147,25 +145,23 @@ class RpcServer implements RunningServer {
   readonly #front: Server;
   readonly #http1: ReturnType<typeof createHttp1Server>;
   readonly #http2: ReturnType<typeof createHttp2Server>;
-  /** The open connections, with the times at which they opened. */
-  readonly #sockets = new Map<Socket, number>();
-  readonly #isDraining: ServerOptions["isDraining"];
+  readonly #sockets = new Set<Socket>();
   readonly #sessions = new Set<ServerHttp2Session>();
   readonly #closeStarted = new AbortController();
   readonly #shutdown = new AbortController();
   readonly #watcher: TlsFileWatcher | undefined;
   readonly #handshakeTimeoutMs: number;
   readonly #unsent: UnsentResponses;
+  readonly #drain: ConnectionDrain | undefined;
   /** The timeouts of connections that have no request in progress and are not (yet) known to be HTTP/2. */
   readonly #headerTimers = new Map<Socket, NodeJS.Timeout>();
   #port = 0;
-  #drainedAt = Number.NEGATIVE_INFINITY;
   #closing: Promise<void> | undefined;
 
   constructor(options: ServerOptions) {
     this.#address = listenAddress(options.listen);
     this.#logger = options.logger ?? silentLogger;
-    this.#isDraining = options.isDraining;
+    this.#drain = options.isDraining && new ConnectionDrain(options.isDraining);
     this.#handshakeTimeoutMs = options.handshakeTimeoutMs ?? 20_000;
     const requestTimeoutMs = options.requestTimeoutMs ?? 60_000;
     const maxHeaderSize = options.maxHeaderBytes ?? DEFAULT_MAX_HEADER_BYTES;
@@ -219,8 +215,8 @@ class RpcServer implements RunningServer {
           lastResponses.delete(socket);
           this.#expectHeaders(socket, IDLE_CONNECTION_MS);
         });
-        if (this.#closing !== undefined || this.#hasDrainedSince(this.#sockets.get(socket) ?? 0))
-          response.setHeader("connection", "close");
+        if (this.#closing !== undefined) response.setHeader("connection", "close");
+        this.#drain?.watch(socket, response);
         onRequest(request, response);
       },
     );
@@ -340,7 +336,7 @@ class RpcServer implements RunningServer {
       );
       this.#shutdown.abort();
       for (const session of this.#sessions) session.destroy();
-      for (const socket of this.#sockets.keys()) socket.destroy();
+      for (const socket of this.#sockets) socket.destroy();
     }, graceMs);
     await closed;
     // The listener closes once all sockets are destroyed, which is just before they emit their own events.
@@ -351,7 +347,7 @@ class RpcServer implements RunningServer {
   }
 
   #track(socket: Socket): void {
-    this.#sockets.set(socket, performance.now());
+    this.#sockets.add(socket);
     socket.on("error", (error) => this.#logger.debug({ reason: error.message }, "connection failed"));
     socket.once("close", () => {
       this.#sockets.delete(socket);
@@ -405,12 +401,6 @@ class RpcServer implements RunningServer {
     );
   }
 
-  /** Records whether the server is draining now. The balancer's own checks are requests, so none of its failures goes unnoticed. */
-  #hasDrainedSince(time: number): boolean {
-    if (this.#isDraining?.()) this.#drainedAt = performance.now();
-    return this.#drainedAt >= time;
-  }
-
   #watchSession(session: ServerHttp2Session, options: ServerOptions): void {
     if (this.#closing !== undefined) {
       session.destroy();
@@ -418,9 +408,10 @@ class RpcServer implements RunningServer {
     }
     this.#sessions.add(session);
     const openedAt = performance.now();
-    if (options.isDraining !== undefined) {
+    const drain = this.#drain;
+    if (drain !== undefined) {
       session.on("stream", () => {
-        if (this.#hasDrainedSince(openedAt) && performance.now() - openedAt >= MIN_SESSION_MS)
+        if (drain.hasDrainedSince(openedAt) && performance.now() - openedAt >= MIN_SESSION_MS)
           session.close();
       });
     }

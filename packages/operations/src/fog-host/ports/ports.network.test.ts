@@ -125,15 +125,18 @@ test.for([{ recovers: false }, { recovers: true }])(
     const requestOverHttp2 = () => text(session.request({ ":path": "/health" }));
     expect(await requestOverHttp1()).toEqual(["ready\n", "keep-alive"]);
     expect(await requestOverHttp2()).toBe("ready\n");
-    const agent = new Agent({ keepAlive: true });
-    const requestOverIdleConnection = async () => {
-      const response = await new Promise<IncomingMessage>((resolve) =>
-        get(`${url}/health`, { agent }, resolve),
-      );
+    const openIdleConnection = async () => {
+      const agent = new Agent({ keepAlive: true });
+      const request = () =>
+        new Promise<IncomingMessage>((resolve) => get(`${url}/health`, { agent }, resolve));
+      const response = await request();
+      const { socket } = response;
       await text(response);
-      return response.headers.connection;
+      return { socket, request };
     };
-    expect(await requestOverIdleConnection()).toBe("keep-alive");
+    const unused = await openIdleConnection();
+    await sleep(600);
+    const recent = await openIdleConnection();
 
     isReady = false;
     expect(await requestOverHttp1()).toEqual(["not ready\n", "close"]);
@@ -143,7 +146,8 @@ test.for([{ recovers: false }, { recovers: true }])(
     }
 
     // These connections were idle during the failed check, and their client's newer ones may lead to another host.
-    expect(await requestOverIdleConnection()).toBe("close");
+    await text(await recent.request());
+    await expect.poll(() => [unused.socket.destroyed, recent.socket.destroyed]).toEqual([true, true]);
     while (!session.closed && !session.destroyed) {
       expect(await requestOverHttp2()).toBe(recovers ? "ready\n" : "not ready\n");
       await sleep(200);
