@@ -1,4 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
+import { getOutputsRequestCodec } from "@mobilecoin-ts/fog";
 import { MemoryLedgerService } from "@mobilecoin-ts/fog/testing";
 import { DEFAULT_ROOT_ELEMENT } from "@mobilecoin-ts/ledger";
 import { beforeEach, expect, test, vi } from "vitest";
@@ -114,4 +115,31 @@ test("an altered ledger ends each operation after one request, and makes headers
   const node: Pick<ConsensusConnection, "readLedgerSizes"> = network;
   vi.spyOn(node, "readLedgerSizes").mockResolvedValue(undefined);
   await expect(wallet.pay(invoice)).rejects.toThrow("does not match");
+});
+
+test("a retry repeats the first request after altered members were replaced, so that it does not single out an altered input", async () => {
+  addBlocks(200);
+  const { blockCount, txOutCount } = await network.networkState();
+  account = AccountKey.random(undefined, network.reports.fogAt("insecure-fog://localhost"));
+  // No header covers the newest block, so Fog can alter the input and any mixins there.
+  network.fund(account.defaultSubaddress, [5n * MOB, ...Array<bigint>(39).fill(0n)]);
+  await using wallet = await open();
+  await wallet.sync();
+
+  const altered = new MemoryLedgerService();
+  const targetKey = new Uint8Array(32).fill(255);
+  for await (const { index, outputs } of network.blocks(0n, blockCount + 1n))
+    altered.append(index < blockCount ? outputs : outputs.map((txOut) => ({ ...txOut, targetKey })));
+  const requests = vi
+    .spyOn(network.ledgerService.services, "getOutputs")
+    .mockImplementationOnce(altered.services.getOutputs)
+    .mockRejectedValueOnce(new Error("unavailable"));
+  await expect(wallet.pay(invoice, { idempotencyKey: "order" })).rejects.toThrow();
+  await wallet.pay(invoice, { idempotencyKey: "order" });
+
+  const [first, , retry] = requests.mock.calls.map(
+    ([{ plaintext }]) => getOutputsRequestCodec.decode(plaintext).indices,
+  );
+  expect(first?.some((index) => index >= txOutCount)).toBe(true);
+  expect(retry).toEqual(first);
 });

@@ -80,8 +80,8 @@ export interface PlannerOptions {
 export interface PlanOptions {
   /** The result of `Planner.prefetch`. */
   readonly reads?: PaymentReads;
-  /** See `DraftReads.quotedCount`. */
-  readonly quotedCount?: bigint | undefined;
+  /** Selects the outputs to prefer. See `DraftReads.wasQuoted`. */
+  readonly wasQuoted?: ((output: UnverifiedTxOut) => boolean) | undefined;
   /**
    * The outputs that the transaction must spend. Spending them makes it conflict with the payment's earlier
    * transactions, so only one can be confirmed.
@@ -373,7 +373,7 @@ export class Planner {
    */
   #candidates(
     { id, terms: { tokenId }, isSelectable = () => true, spendsUnverified }: Intent,
-    { isContested, isUnsigned, quotedCount }: PlanOptions,
+    { isContested, isUnsigned, wasQuoted = () => true }: PlanOptions,
     spared: ReadonlySet<UnverifiedTxOut>,
   ) {
     const { ledger, reservations, random } = this.#options;
@@ -399,16 +399,15 @@ export class Planner {
       : undefined;
     const verified = unreserved(available);
     const preferred = unused ? verified.filter((output) => unused.has(output)) : verified;
-    const isLater = ({ blockIndex }: UnverifiedTxOut) =>
-      quotedCount !== undefined && blockIndex >= quotedCount;
-    const free = preferred.filter((output) => !isLater(output));
+    const free = preferred.filter(wasQuoted);
+    const later = preferred.filter((output) => !wasQuoted(output));
     const used = unused ? verified.filter((output) => !unused.has(output)) : [];
     const freeUnverified = unreserved(unverified);
     // The older a reservation is, the more likely its transaction has been abandoned.
     held.sort((a, b) => Number(a.since - b.since));
     return {
       free: isContested ? shuffled(free, random) : free,
-      fallbacks: [preferred.filter(isLater), used, freeUnverified, held.map(({ output }) => output)].filter(
+      fallbacks: [later, used, freeUnverified, held.map(({ output }) => output)].filter(
         (group) => group.length > 0,
       ),
     };
