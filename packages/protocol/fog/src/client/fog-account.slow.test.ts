@@ -351,8 +351,9 @@ describe("a Fog account", () => {
       const wallet = open();
       await wallet.sync();
       append([pay(1n)], [output.keyImage]);
-      vi.spyOn(ledger.client, "checkKeyImages").mockRejectedValueOnce(new Error("offline"));
+      const check = vi.spyOn(ledger.client, "checkKeyImages").mockRejectedValue(new Error("offline"));
       await expect(wallet.sync()).rejects.toThrow("offline");
+      check.mockRestore();
       await expectSpent(wallet);
     });
   });
