@@ -2,6 +2,7 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { getOutputsRequestCodec } from "@mobilecoin-ts/fog";
 import { memoryStore, type OpenWalletOptions, openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport, startServer } from "@mobilecoin-ts/service";
+import { blockVersion, createTxOut } from "@mobilecoin-ts/transaction";
 import { afterAll, expect, test, vi } from "vitest";
 import { MemoryFogNetwork } from "../../../packages/wallet/sdk/src/testing/memory-fog-network.ts";
 import { MemoryServer, networkOf } from "../../../packages/wallet/sdk/src/testing/memory-server.ts";
@@ -193,4 +194,32 @@ test("a gift is inspected in four round trips, and claimed in six", async () => 
   const { code } = await giver.gifts.create(MOB);
   expect((await counter.count(() => recipient.gifts.inspect(code))).trips).toHaveLength(4);
   expect((await counter.count(() => recipient.gifts.claim(code))).trips).toHaveLength(6);
+});
+
+test("an incoming output in a payment's block changes no query, and other subaddresses get no further keys", async () => {
+  const confirm = async (isPaid: boolean) => {
+    await using wallet = (await openAndSync(createAccount(1))).result;
+    wallet.trackSubaddresses({ from: 2n, to: 12n });
+    await wallet.sync();
+    const append = memory.append.bind(memory);
+    const recipient = isPaid ? wallet.address : stranger;
+    const amount = { value: MOB, tokenId: 0n };
+    const { txOut } = createTxOut({
+      blockVersion: blockVersion(4),
+      amount,
+      recipient,
+      eFogHint: memory.hintFor(recipient),
+    });
+    vi.spyOn(memory, "append").mockImplementationOnce((outputs, ...rest) =>
+      append([...outputs, txOut], ...rest),
+    );
+
+    memory.view.queries.length = 0;
+    await (await wallet.pay({ to: stranger, amount: MOB }, { idempotencyKey: "order" })).confirmed();
+    expect(wallet.snapshot.unspent).toHaveLength(isPaid ? 2 : 1);
+    return memory.view.queries.filter((size) => size > 0);
+  };
+  const sizes = await confirm(false);
+  expect(sizes).toEqual([2 * 12 + 8]);
+  expect(await confirm(true)).toEqual(sizes);
 });

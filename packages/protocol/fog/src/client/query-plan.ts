@@ -1,4 +1,4 @@
-import { CHANGE_SUBADDRESS } from "@mobilecoin-ts/account";
+import { CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { UserRng } from "./user-rng.ts";
 
 /**
@@ -19,6 +19,12 @@ const MIN_SEARCH_KEYS = 2;
  * wallet. The change subaddress gets fewer keys, because it has records only for gifts and redirected change.
  */
 const CATCH_UP = { blocks: 100n, searchKeys: 32, changeSearchKeys: 8 };
+
+/**
+ * The additional search keys for the default subaddress while the wallet awaits its own payment. They cover its change and locks,
+ * so that an incoming output in that block causes no follow-up query. Only the newest invocations can have that block.
+ */
+const OWN_PAYMENT = { searchKeys: 8, invocations: 4 };
 
 /** The number of search keys that one user contributes to a query. */
 export interface Share {
@@ -48,6 +54,7 @@ export class QueryPlan {
   readonly #minCount: number;
   readonly #initialCount: number;
   readonly #followedCount: number;
+  readonly #awaitsPayment: boolean;
   /** The number of search keys in all initial queries, or in the last follow-up query. */
   #size = 0;
   /** Whether a follow-up query has reached the default limit. */
@@ -59,7 +66,14 @@ export class QueryPlan {
    * @param followedCount The number of these blocks that the wallet has scanned instead of querying. Each adds one key per
    * user, so that one record in every block causes no follow-up query either.
    */
-  constructor(startBlock: bigint, endBlock: bigint, expectedRecords: number, followedCount: number) {
+  constructor(
+    startBlock: bigint,
+    endBlock: bigint,
+    expectedRecords: number,
+    followedCount: number,
+    awaitsPayment = false,
+  ) {
+    this.#awaitsPayment = awaitsPayment;
     this.#followedCount = followedCount;
     // Only a key without a record shows that a search is complete.
     this.#minCount = Math.min(Math.max(MIN_SEARCH_KEYS, expectedRecords + 1), CATCH_UP.searchKeys);
@@ -75,13 +89,18 @@ export class QueryPlan {
 
   #initial(users: readonly UserRng[]): readonly Share[] {
     const extra = this.#followedCount;
-    const group = users.slice(0, Math.floor(DEFAULT_LIMIT / (this.#minCount + extra)));
-    const count = Math.min(this.#initialCount, Math.floor(DEFAULT_LIMIT / group.length) - extra);
+    const payers = users
+      .filter(({ subaddressIndex }) => this.#awaitsPayment && subaddressIndex === DEFAULT_SUBADDRESS)
+      .slice(-OWN_PAYMENT.invocations);
+    const limit = DEFAULT_LIMIT - payers.length * OWN_PAYMENT.searchKeys;
+    const group = users.slice(0, Math.floor(limit / (this.#minCount + extra)));
+    const count = Math.min(this.#initialCount, Math.floor(limit / group.length) - extra);
     for (const user of group) this.#queried.add(user);
     const shares = group.map((user) => ({
       user,
       count:
         extra +
+        (payers.includes(user) ? OWN_PAYMENT.searchKeys : 0) +
         (user.subaddressIndex === CHANGE_SUBADDRESS ? Math.min(count, CATCH_UP.changeSearchKeys) : count),
     }));
     for (const share of shares) this.#size += share.count;
