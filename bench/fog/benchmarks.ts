@@ -6,6 +6,8 @@ export interface Benchmark {
   readonly name: string;
   /** Whether `--against` also runs it in the other commit. Such a benchmark imports only released package exports. */
   readonly isComparable?: boolean;
+  /** Whether it starts `fog run`, for which the package is installed. */
+  readonly runsHost?: boolean;
   /** Imports the benchmark's module on demand, because the other commit cannot load every module. */
   readonly measure: () => Promise<readonly Figure[]>;
 }
@@ -48,6 +50,7 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     },
     ...(isQuick ? [100_000] : [1_000_000, 10_000_000]).map((count) => ({
       name: `restart.${count}.`,
+      runsHost: true,
       isComparable: true,
       measure: async () => (await import("./restart-figures.ts")).restartFigures(count, seconds),
     })),
@@ -81,6 +84,7 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     },
     ...(["http", "grpc"] as const).map((protocol) => ({
       name: `waiting.${protocol}.`,
+      runsHost: true,
       measure: async () =>
         (await import("./waiting-figures.ts")).waitingFigures(protocol, isQuick ? 500 : 10_000),
     })),
@@ -104,15 +108,18 @@ export function benchmarks(isQuick: boolean): readonly Benchmark[] {
     },
     {
       name: "host.",
+      runsHost: true,
       measure: async () => (await import("./host-figures.ts")).hostFigures(isQuick ? 2 : 15),
     },
     {
       name: "payment.visible",
+      runsHost: true,
       isComparable: true,
       measure: async () => (await import("./payment-figures.ts")).paymentFigures(isQuick ? 4 : 20),
     },
     {
       name: "payment.idle",
+      runsHost: true,
       isComparable: true,
       measure: async () => (await import("./payment-figures.ts")).idleFigures(isQuick ? 75 : 300),
     },

@@ -2,9 +2,11 @@
 import { execFileSync, fork } from "node:child_process";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
+import { installOurCommand } from "../../test/simulations/network/installed-programs.ts";
 import { type OtherCommit, otherCommit } from "../../test/testkit/commits/other-commit.ts";
 import { type Benchmark, benchmarks } from "./benchmarks.ts";
 import { type Figure, printFigures } from "./figure.ts";
+import { COMMAND_VARIABLE } from "./server-commands.ts";
 
 const PUBLISHER = "packages/devnet/src/nodes/publisher.ts";
 
@@ -75,6 +77,9 @@ for (const prefix of options.only.split(",")) {
   for (const benchmark of matches) selected.add(benchmark);
 }
 const other = options.against === undefined ? undefined : otherCommit(options.against);
+// A comparison runs both commits from source.
+if (other === undefined && selected.values().some(({ runsHost }) => runsHost))
+  process.env[COMMAND_VARIABLE] = await installOurCommand((line) => process.stderr.write(`${line}\n`));
 const results: Figure[] = [];
 for (const { name, isComparable } of selected) {
   process.stderr.write(`measuring ${name} ...\n`);

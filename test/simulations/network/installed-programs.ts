@@ -10,31 +10,44 @@ import { createCliProgram, type NodeProgram, ROOT } from "./node-programs.ts";
 
 type Log = (line: string) => void;
 
-/** Packs and installs the working tree, unless it is unchanged, and returns its `mobilecoin consensus-node`. */
-export async function installOurProgram(log: Log): Promise<NodeProgram> {
+/** Packs and installs the working tree, unless it is unchanged, and returns the path of its `mobilecoin` command. */
+export async function installOurCommand(log: Log): Promise<string> {
   log("preparing this checkout's package");
   const { whole } = await buildPackages();
-  return installProgram({ name: "this checkout", node: process.execPath, directory: ROOT }, whole);
+  return installCommand({ node: process.execPath, directory: ROOT }, whole);
+}
+
+/** Works like `installOurCommand`, and returns its `mobilecoin consensus-node`. */
+export async function installOurProgram(log: Log): Promise<NodeProgram> {
+  return createInstalledProgram("this checkout", process.execPath, await installOurCommand(log));
 }
 
 /** Returns the installed `mobilecoin consensus-node` of another commit or release. */
 export async function installCommitProgram(revision: string, log: Log): Promise<NodeProgram> {
   log(`preparing the package of ${revision}`);
   const commit = otherCommit(revision);
-  return installProgram(commit, await packCommit(commit));
+  return createInstalledProgram(
+    commit.name,
+    commit.node,
+    await installCommand(commit, await packCommit(commit)),
+  );
 }
 
 /** Installs a checkout's tarball in that checkout's `.state`. The installation is reused only for the same bytes. */
-async function installProgram(
-  { name, node, directory }: Readonly<Record<"name" | "node" | "directory", string>>,
+async function installCommand(
+  { node, directory }: Readonly<Record<"node" | "directory", string>>,
   tarball: string,
-): Promise<NodeProgram> {
+): Promise<string> {
   const hash = createHash("sha256").update(readFileSync(tarball)).digest("hex");
   const installed = await buildOnce(join(directory, ".state/installed-package"), hash, (target) =>
     installIn(target, [tarball], dirname(node)),
   );
+  return join(installed, "node_modules/.bin/mobilecoin");
+}
+
+function createInstalledProgram(name: string, node: string, command: string): NodeProgram {
   return {
-    ...createCliProgram(name, node, join(installed, "node_modules/.bin/mobilecoin")),
+    ...createCliProgram(name, node, command),
     // `npm run` sets this variable, but users do not.
     env: { NODE_COMPILE_CACHE: "" },
   };
