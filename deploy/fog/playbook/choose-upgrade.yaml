@@ -44,7 +44,8 @@
       holds: "{{ fog_upgrade_stage != 'none' or fog_other_locks | reject('eq', 'prepared') | list == [] }}"
       problem: >-
         The package has other enclaves than {{ "the backup " ~ fog_host_backup if "restored" in fog_other_locks else "this host" }},
-        and only an ordinary run with two existing hosts can upgrade them. Use the package of that release, and then follow "Upgrade" in docs/operators/fog-maintenance.md.
+        and only an ordinary run with two existing hosts can upgrade them. Use the package of that release, and then
+        follow "Upgrade" in docs/operators/fog-maintenance.md.
     - subject: switch
       holds: "{{ fog_can_upgrade or not fog_wants_switch }}"
       problem: A switch needs two existing hosts. First finish this procedure, or add the machine, in a run without fog_switch_enclaves.
