@@ -51,8 +51,11 @@ const V8_FLAGS = [
 /** The number of runs before a group is recorded. V8 shrinks a class's instances after it has created seven of them. */
 const WARM_UPS = 8;
 
-/** The maximum number of times to measure a group's heap use again. For large queries, a table is rebuilt in every third trace. */
-const MAX_REMEASUREMENTS = 11;
+/**
+ * The maximum number of times to measure a group's heap use again. For large queries, a table is rebuilt in about every third
+ * trace, so a scenario of a group of three matches the first one in only a third of the attempts.
+ */
+const MAX_REMEASUREMENTS = 24;
 
 /**
  * Runs all scenarios and returns their executions.
