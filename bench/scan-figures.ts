@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { AccountKey } from "@mobilecoin-ts/account";
 import { LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { type NetworkState, openWallet, type ProposeOutcome } from "@mobilecoin-ts/sdk";
+import { memoryStore, type NetworkState, openWallet, type ProposeOutcome } from "@mobilecoin-ts/sdk";
 import { nodeThreads, StoreAccess } from "@mobilecoin-ts/sdk/files";
 import { growLedger } from "../test/testkit/ledger/synthetic-ledger.ts";
 
@@ -67,6 +67,7 @@ async function measureScan(store: LedgerStore, size: number, threads: number): P
   for (let round = 0; round < ROUNDS; round++) {
     bare = leastOf(bare, await bareChecks(size / threads, threads));
     await using wallet = await openWallet({
+      store: memoryStore(),
       account: AccountKey.random(),
       network: new BenchLedger(store, threads),
     });
