@@ -2,8 +2,8 @@
 import { execFileSync, fork } from "node:child_process";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
-import { installOurCommand } from "../../test/simulations/network/installed-programs.ts";
 import { type OtherCommit, otherCommit } from "../../test/testkit/commits/other-commit.ts";
+import { installOurCommand } from "../../test/testkit/package/installed-command.ts";
 import { type Benchmark, benchmarks } from "./benchmarks.ts";
 import { type Figure, printFigures } from "./figure.ts";
 import { COMMAND_VARIABLE } from "./server-commands.ts";
