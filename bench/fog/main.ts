@@ -9,6 +9,8 @@ import { type Figure, printFigures } from "./figure.ts";
 import { COMMAND_VARIABLE } from "./server-commands.ts";
 
 const PUBLISHER = "packages/devnet/src/nodes/publisher.ts";
+/** Earlier commits have this file elsewhere. */
+const FREE_PORTS = "packages/node/service/src/run/free-ports.ts";
 
 const USAGE = `usage: npm run -s bench -- fog [--only PREFIXES] [--against COMMIT] [--quick] [--json]
 
@@ -57,7 +59,7 @@ function run(name: string, directory: string, execPath: string): Promise<readonl
 /** Runs a benchmark in another commit. Its devnet gets this commit's archive publisher, which stands in for production's. */
 async function runIn(other: OtherCommit, name: string): Promise<readonly Figure[]> {
   other.lend("bench/ledger/first-sync", "compared/ledger");
-  other.lend(PUBLISHER, dirname(PUBLISHER));
+  for (const file of [PUBLISHER, FREE_PORTS]) other.lend(file, dirname(file));
   try {
     return await run(name, other.lend("bench/fog"), other.node);
   } finally {

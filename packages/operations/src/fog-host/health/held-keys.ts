@@ -11,6 +11,7 @@ import type { RecoveryDatabase, StoredReport } from "@mobilecoin-ts/recovery";
 import { abortable } from "@mobilecoin-ts/runtime";
 import { type Logger, PeriodicTask } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
+import { KEY_HELD_METRIC } from "../../health/ingest-backups.ts";
 import { parseSamples } from "../../health/samples.ts";
 import { isFit, parseReport } from "../health/health-report.ts";
 import type { OtherHosts } from "../health/other-hosts.ts";
@@ -70,7 +71,7 @@ export class HeldKeys {
 /** Returns the keys that still have blocks to scan, once for each of a host's ingest servers. */
 function listOutstandingKeys(metrics = ""): { readonly key: string; readonly isHeld: boolean }[] {
   return parseSamples(metrics)
-    .filter(({ name }) => name === "fog_ingest_key_held")
+    .filter(({ name }) => name === KEY_HELD_METRIC)
     .map(({ labels, value }) => ({ key: labels.ingress_key ?? "", isHeld: value === 1 }));
 }
 

@@ -1,5 +1,6 @@
 import type { CodedFinding, Findings } from "../../doctor/findings.ts";
 import { RESTORE_CODES } from "../../doctor/host-advice.ts";
+import { KEY_HELD_METRIC } from "../../health/ingest-backups.ts";
 import { type HealthReport, parseReport } from "../health/health-report.ts";
 import { type HostResult, THIS_HOST } from "./check-host.ts";
 import type { Answer } from "./site-status.ts";
@@ -43,7 +44,7 @@ export function listReports({ health, keyStatus }: HostResult): NamedReport[] {
 /** Records a problem for each impaired host, even if it passes its health check, and returns those hosts. */
 export function checkImpairments(findings: Findings, host: HostResult): ImpairedHost[] {
   const holders = (host.state.samples ?? [])
-    .filter(({ name, value }) => name === "fog_ingest_key_held" && value === 1)
+    .filter(({ name, value }) => name === KEY_HELD_METRIC && value === 1)
     .map(({ labels }) => labels.job);
   const impaired = listReports(host).flatMap(({ name, impairment, serving }) =>
     impairment === "none" ? [] : { name, impairment, serving, holdsKey: holders.includes(name) },

@@ -89,10 +89,10 @@ export class QueryPlan {
 
   #initial(users: readonly UserRng[]): readonly Share[] {
     const extra = this.#followedCount;
-    const payers = users
+    const changeReceivers = users
       .filter(({ subaddressIndex }) => this.#awaitsPayment && subaddressIndex === DEFAULT_SUBADDRESS)
       .slice(-OWN_PAYMENT.invocations);
-    const limit = DEFAULT_LIMIT - payers.length * OWN_PAYMENT.searchKeys;
+    const limit = DEFAULT_LIMIT - changeReceivers.length * OWN_PAYMENT.searchKeys;
     const group = users.slice(0, Math.floor(limit / (this.#minCount + extra)));
     const count = Math.min(this.#initialCount, Math.floor(limit / group.length) - extra);
     for (const user of group) this.#queried.add(user);
@@ -100,7 +100,7 @@ export class QueryPlan {
       user,
       count:
         extra +
-        (payers.includes(user) ? OWN_PAYMENT.searchKeys : 0) +
+        (changeReceivers.includes(user) ? OWN_PAYMENT.searchKeys : 0) +
         (user.subaddressIndex === CHANGE_SUBADDRESS ? Math.min(count, CATCH_UP.changeSearchKeys) : count),
     }));
     for (const share of shares) this.#size += share.count;

@@ -4,7 +4,7 @@
  */
 import { LruMap } from "@mobilecoin-ts/runtime";
 
-/** The number of inputs whose rings are remembered. Spent inputs are not removed, but they are the first to be evicted. */
+/** The number of inputs whose rings are remembered. The least recently used one is evicted. */
 const MAX_RINGS = 1024;
 
 /** Remembers the rings that an open wallet has requested. */
