@@ -20,7 +20,7 @@ export default defineConfigWithTheme<ThemeConfig>({
   transformPageData(page) {
     // The layout is set here because GitHub would display front matter as a table.
     if (page.filePath === LANDING_PAGE) page.frontmatter.layout = "home";
-    if (page.filePath.startsWith("docs/sdk/api/")) page.frontmatter.pageClass = "api-reference";
+    if (page.filePath.startsWith("docs/reference/sdk/")) page.frontmatter.pageClass = "api-reference";
   },
   markdown: {
     theme: { light: "github-light-default", dark: "github-dark-default" },

@@ -58,7 +58,7 @@ export const SEARCH_OPTIONS = {
       prefix: (term: string): boolean => !term.startsWith("#"),
       fuzzy: (term: string): number | false => (term.startsWith("#") ? false : 0.2),
       boostDocument: (id: string, term: string): number => {
-        const isApi = id.includes("/docs/sdk/api/");
+        const isApi = id.includes("/docs/reference/sdk/");
         // If a guide and a page of the API reference share a title, the guide comes first.
         if (term.startsWith("###")) return isApi ? 10_000 : 100_000;
         const isAdvanced = /\/api\/tasks\/(worker|low-level)/.test(id);

@@ -11,7 +11,7 @@ export interface Section {
 }
 
 function listApiPages(pages: readonly { readonly path: string }[]): string[] {
-  return pages.map(({ path }) => `docs/sdk/api/${path}`);
+  return pages.map(({ path }) => `docs/reference/sdk/${path}`);
 }
 
 /**
@@ -35,7 +35,7 @@ export const SECTIONS: readonly Section[] = [
   {
     title: "Build an app",
     entries: [
-      ["packages/wallet/sdk/README.md", "Tutorial"],
+      ["docs/sdk/tutorial.md", "Tutorial"],
       {
         title: "Guides",
         isOpen: true,
@@ -78,9 +78,9 @@ export const SECTIONS: readonly Section[] = [
         title: "API reference",
         isOpen: true,
         entries: [
-          "docs/sdk/api/README.md",
+          "docs/reference/sdk/README.md",
           ...listApiPages(TASKS.pages),
-          "docs/sdk/api/errors.md",
+          "docs/reference/sdk/errors.md",
           { title: "Platform APIs", entries: listApiPages(PLATFORMS.pages) },
           { title: "Low-level API", entries: listApiPages(LOW_LEVEL.pages) },
         ],

@@ -6,7 +6,7 @@ import { PAGE_POLICY_META } from "./policy.ts";
 
 /** Maps each guide's path in the repository to its path in the tour. The renderer changes `.md` to `.html` in links. */
 const GUIDES = new Map([
-  ["packages/wallet/sdk/README.md", "guides/tutorial.md"],
+  ["docs/sdk/tutorial.md", "guides/tutorial.md"],
   ["docs/operators/fog-quick-start.md", "guides/run-fog.md"],
 ]);
 

@@ -52,7 +52,7 @@ test.each([
 
 test("no guide's example pays with a literal key without saying why", () => {
   // The API reference is generated from the doc comments, which the next test checks.
-  const pages = PAGES.filter((page) => !page.startsWith("docs/sdk/api/"));
+  const pages = PAGES.filter((page) => !page.startsWith("docs/reference/sdk/"));
   expect(pages.flatMap((page) => findUnexplainedKeys(read(page)).map((key) => `${page}: ${key}`))).toEqual(
     [],
   );

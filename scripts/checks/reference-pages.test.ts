@@ -8,7 +8,7 @@ import { ENTRY_POINTS, PAGES } from "../reference/pages.ts";
 import { EVERYDAY_CALLS } from "../reference/tasks.ts";
 import { reportUndescribed } from "../reference/undescribed.ts";
 
-const directory = join(root, "docs/sdk/api");
+const directory = join(root, "docs/reference/sdk");
 const read = (page: string) => readFileSync(join(directory, page), "utf8");
 const listHeadings = (text: string) => Array.from(text.matchAll(/^#+ (.+)$/gm), ([, title = ""]) => title);
 

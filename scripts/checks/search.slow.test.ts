@@ -81,7 +81,10 @@ test.each([
   ["wallet.pay", "wallet.pay()"],
   ["history()", "wallet.history()"],
 ])("%j finds the reference entry of %s first", (query, title) => {
-  expect(index.search(query)[0]).toMatchObject({ id: expect.stringContaining("/docs/sdk/api/"), title });
+  expect(index.search(query)[0]).toMatchObject({
+    id: expect.stringContaining("/docs/reference/sdk/"),
+    title,
+  });
 });
 
 test.each([
@@ -90,19 +93,19 @@ test.each([
   ["idempotencyKey", "tasks/"],
   ["idempotency_key", "service/"],
 ])("the field or error code %j finds the reference first", (query, path) => {
-  expect(index.search(query)[0]?.id).toContain(`/docs/sdk/api/${path}`);
+  expect(index.search(query)[0]?.id).toContain(`/docs/reference/sdk/${path}`);
 });
 
 test("every compound name in the API reference finds its entry first", () => {
   const entries = sections.filter(
-    ({ id, title }) => id.startsWith("/docs/sdk/api/") && /^\w+[A-Z._][\w.]+(\(\))?$/.test(title),
+    ({ id, title }) => id.startsWith("/docs/reference/sdk/") && /^\w+[A-Z._][\w.]+(\(\))?$/.test(title),
   );
   expect(entries.length).toBeGreaterThan(300);
   const missed = entries.flatMap(({ title }) => {
     const name = title.replace("()", "");
     const [first] = index.search(name);
     const isFound =
-      first?.id.startsWith("/docs/sdk/api/") && first.title.toLowerCase().includes(name.toLowerCase());
+      first?.id.startsWith("/docs/reference/sdk/") && first.title.toLowerCase().includes(name.toLowerCase());
     return isFound ? [] : [`${name}: ${first?.id}`];
   });
   expect(missed).toEqual([]);

@@ -37,7 +37,7 @@ test("every page shows the sidebar that lists it, and highlights only that sideb
 });
 
 test.each([
-  ["packages/wallet/sdk/README.md", "Build an app"],
+  ["docs/sdk/tutorial.md", "Build an app"],
   ["packages/fog/view/README.md", "Internals"],
   ["docs/internals/adr/0002-curve-kernel.md", "Internals"],
   ["docs/operators/fog-recovery.md", "Fog"],
@@ -52,7 +52,7 @@ test.each([
 
 test("app developers get the tutorial first, and then the guides from the easiest to the hardest", () => {
   const items = SIDEBARS.find(({ text }) => text === "Build an app")?.items ?? [];
-  expect(items[0]).toEqual({ text: "Tutorial", link: "/packages/wallet/sdk/" });
+  expect(items[0]).toEqual({ text: "Tutorial", link: "/docs/sdk/tutorial" });
   expect(listLinks(items).slice(1, 7)).toEqual(
     ["send", "receive", "history", "react", "chat", "bot"].map((name) => `/docs/sdk/${name}`),
   );

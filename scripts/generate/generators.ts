@@ -54,7 +54,7 @@ export const GENERATORS: readonly Generator[] = [
       "docs/operators/{alerts,fog-alerts}.md",
     ],
   },
-  { name: "reference", script: "scripts/reference/main.ts", files: ["docs/sdk/api/**/*.md"] },
+  { name: "reference", script: "scripts/reference/main.ts", files: ["docs/reference/sdk/**/*.md"] },
   { name: "commands", script: "scripts/generate/write-commands-page.ts", files: ["docs/command-line.md"] },
   { name: "bundle-size", script: "scripts/generate/write-bundle-size.ts", files: ["bench/README.md"] },
   { name: "landing", script: "scripts/generate/write-landing-page.ts", files: ["docs/README.md"] },

@@ -14,8 +14,7 @@ const README = "README.md";
 /** The pages for app developers, who may have only the client package. */
 const CLIENT_PAGES = [
   "docs/{reference,sdk,wallet-service}/*.md",
-  "docs/sdk/api/{README,errors,tasks/*,service/*}.md",
-  "packages/wallet/sdk/README.md",
+  "docs/reference/sdk/{README,errors,tasks/*,service/*}.md",
 ];
 
 /** The pages among them that describe only the full package or the operation of a server. */

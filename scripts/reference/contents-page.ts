@@ -1,16 +1,15 @@
 /** Writes the reference's contents. */
 import { linkSection } from "./links.ts";
-import { formatLink, formatTable, joinParagraphs } from "./markdown.ts";
+import { formatGeneratedPage, formatLink, formatTable } from "./markdown.ts";
 import { CALLS } from "./model.ts";
 import { ENTRY_POINTS, PAGE_GROUPS, type ReferencePage } from "./pages.ts";
 import { EVERYDAY_CALLS } from "./tasks.ts";
 
 export function formatContents(): string {
-  return joinParagraphs(
-    "# API reference",
+  return formatGeneratedPage(
+    "SDK reference",
     "For an app with its own wallet, start with the [wallet tasks](#wallets). For a shop or an exchange, start with the [wallet service's resources](#wallet-service). " +
-      "Each name has one section, which lists the [entry points](#entry-points) that export it. [Errors](errors.md) lists every error code and how to handle it. " +
-      "These pages are generated from the code by `npm run generate`.",
+      "Each name has one section, which lists the [entry points](#entry-points) that export it. [Errors](errors.md) lists every error code and how to handle it.",
     ...PAGE_GROUPS.flatMap(({ title, pages }) => [`## ${title}`, pages.map(formatPageItem).join("\n")]),
     "## Entry points",
     "If the client package exports a name, its section lists only that package's entry points. With the full package, import such a name " +

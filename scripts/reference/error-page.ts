@@ -1,7 +1,7 @@
 /** Writes the page that lists every error code. */
 import { findTags } from "./docstrings.ts";
 import { ACCOUNT_CODES, type ErrorCode, SDK_CODES, SERVICE_CODES } from "./error-codes.ts";
-import { formatTable, joinParagraphs } from "./markdown.ts";
+import { formatGeneratedPage, formatTable } from "./markdown.ts";
 
 const INTRODUCTION = `**An error's \`message\` is for developers and logs.** It explains the problem and the fix, and can name servers and API calls. Show users
 [\`describeError(error)\`](tasks/handle-errors.md#function-describeerror) instead, which returns a short English sentence for any error. For other languages,
@@ -19,8 +19,8 @@ const HEADER = ["`code`", "What happened", "What to do", "`retryable`", "`data`"
 
 /** @throws Error if a code has no `@remedy` tag. */
 export function formatErrorPage(): string {
-  return joinParagraphs(
-    "# Errors",
+  return formatGeneratedPage(
+    "SDK errors",
     INTRODUCTION,
     "## SdkError",
     "Thrown by wallets, stores and networks.",

@@ -1,5 +1,5 @@
 /**
- * `npm run reference` generates the API reference in `docs/sdk/api`. With `--check`, it only reports whether the
+ * `npm run reference` generates the API reference in `docs/reference/sdk`. With `--check`, it only reports whether the
  * reference is up to date. Both fail if a docstring that the client package needs is missing.
  */
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -13,14 +13,14 @@ import { root } from "./program.ts";
 import type { ShownTables } from "./sections.ts";
 import { formatTaskPage } from "./task-page.ts";
 
-const directory = join(root, "docs/sdk/api");
+const directory = join(root, "docs/reference/sdk");
 const { values } = parseArgs({ options: { check: { type: "boolean", default: false } } });
 
 const shown: ShownTables = [];
 const wanted = new Map([
-  ["README.md", `${formatContents()}\n`],
-  ["errors.md", `${formatErrorPage()}\n`],
-  ...PAGES.map((page) => [page.path, `${formatTaskPage(page, shown)}\n`] as const),
+  ["README.md", formatContents()],
+  ["errors.md", formatErrorPage()],
+  ...PAGES.map((page) => [page.path, formatTaskPage(page, shown)] as const),
 ]);
 const existing = new Map(
   globSync("**/*.md", { cwd: directory }).map((path) => [
@@ -35,7 +35,7 @@ const stale = [...new Set([...existing.keys(), ...wanted.keys()])].filter(
 const problems = [...findGaps()];
 if (!values.check) stale.forEach(updatePage);
 else if (stale.length > 0)
-  problems.push(`${stale.join(", ")} in docs/sdk/api are out of date: run \`npm run generate\``);
+  problems.push(`${stale.join(", ")} in docs/reference/sdk are out of date: run \`npm run generate\``);
 for (const problem of problems) process.stderr.write(`${problem}\n`);
 if (problems.length > 0) process.exitCode = 1;
 

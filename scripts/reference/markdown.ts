@@ -9,10 +9,12 @@ export function formatAnchor(heading: string): string {
     .replaceAll(" ", "-");
 }
 
-/** Returns a link on the page `from`. Both paths are relative to `docs/sdk/api`. */
+/** Returns a link on the page `from`. Both paths are relative to `docs/reference/sdk`. */
 export function formatLink(label: string, from: string, to: string, anchor?: string): string {
   const path =
-    from === to ? "" : posix.relative(posix.dirname(`/docs/sdk/api/${from}`), `/docs/sdk/api/${to}`);
+    from === to
+      ? ""
+      : posix.relative(posix.dirname(`/docs/reference/sdk/${from}`), `/docs/reference/sdk/${to}`);
   return `[${label}](${path}${anchor === undefined ? "" : `#${anchor}`})`;
 }
 
@@ -34,4 +36,12 @@ export function formatCode(code: string): string {
 /** Joins the parts that are not empty. */
 export function joinParagraphs(...parts: readonly string[]): string {
   return parts.filter((part) => part.trim() !== "").join("\n\n");
+}
+
+/** The line that marks a page as generated, and so as belonging in `docs/reference`. */
+export const GENERATED_PAGE_MARKER = "<!-- This page is generated. To update it, run: npm run generate -->";
+
+/** Returns a whole page of `docs/reference`, with its marker and its final newline. */
+export function formatGeneratedPage(title: string, ...paragraphs: string[]): string {
+  return `${joinParagraphs(`# ${title}`, GENERATED_PAGE_MARKER, ...paragraphs)}\n`;
 }

@@ -1,7 +1,7 @@
 /** The pages of the API reference, in order. The site's sidebar imports this file, so it holds only plain data. */
 
 export interface ReferencePage {
-  /** The page's path in `docs/sdk/api`. */
+  /** The page's path in `docs/reference/sdk`. */
   readonly path: string;
   readonly title: string;
   /** The path in `docs` of the guide that introduces the page's subject. */
@@ -10,18 +10,18 @@ export interface ReferencePage {
 
 /** One page for each task of an app that has its own wallet. */
 const TASK_PAGES = [
-  { path: "tasks/open-wallet.md", title: "Open a wallet", guide: "reference/wallets.md" },
+  { path: "tasks/open-wallet.md", title: "Open a wallet", guide: "sdk/tutorial.md" },
   { path: "tasks/balance.md", title: "Read the balance", guide: "sdk/receive.md" },
   { path: "tasks/receive.md", title: "Receive payments", guide: "sdk/receive.md" },
   { path: "tasks/send.md", title: "Send payments", guide: "sdk/send.md" },
   { path: "tasks/track.md", title: "Track and cancel payments", guide: "sdk/send.md" },
-  { path: "tasks/amounts.md", title: "Parse and format amounts", guide: "reference/amounts.md" },
+  { path: "tasks/amounts.md", title: "Parse and format amounts", guide: "sdk/tutorial.md" },
   { path: "tasks/history.md", title: "Read the history", guide: "sdk/history.md" },
   { path: "tasks/handle-errors.md", title: "Handle errors", guide: "sdk/send.md" },
   { path: "tasks/gifts.md", title: "Send gifts and swap tokens", guide: "sdk/gifts.md" },
   { path: "tasks/chat.md", title: "Pay in conversations", guide: "sdk/chat.md" },
-  { path: "tasks/stores.md", title: "Store a wallet", guide: "reference/wallets.md" },
-  { path: "tasks/networks.md", title: "Connect to a network", guide: "reference/networks.md" },
+  { path: "tasks/stores.md", title: "Store a wallet", guide: "sdk/tutorial.md" },
+  { path: "tasks/networks.md", title: "Connect to a network", guide: "sdk/release.md" },
   { path: "tasks/recover.md", title: "Recover funds", guide: "sdk/wallets.md" },
   { path: "tasks/offline-signing.md", title: "Sign without the spend key", guide: "sdk/signers.md" },
   { path: "tasks/keys.md", title: "Create and restore keys" },
@@ -34,7 +34,7 @@ const PLATFORM_PAGES = [
   { path: "tasks/react.md", title: "Use React hooks", guide: "sdk/react.md" },
   { path: "tasks/worker.md", title: "Run a wallet in a worker", guide: "sdk/browser.md" },
   { path: "tasks/react-native.md", title: "Run a wallet in React Native", guide: "sdk/react-native.md" },
-  { path: "tasks/ledger-device.md", title: "Sign with a Ledger device", guide: "reference/ledger-device.md" },
+  { path: "tasks/ledger-device.md", title: "Sign with a Ledger device", guide: "sdk/signers.md" },
   { path: "tasks/node.md", title: "Use local ledgers, threads and proxies" },
 ] as const satisfies readonly ReferencePage[];
 
@@ -56,7 +56,7 @@ const LOW_LEVEL_PAGES = [
     title: "Low-level building blocks",
     guide: "install.md#entry-points-of-the-full-package",
   },
-  { path: "tasks/low-level-network.md", title: "Low-level network access", guide: "reference/networks.md" },
+  { path: "tasks/low-level-network.md", title: "Low-level network access", guide: "sdk/release.md" },
 ] as const satisfies readonly ReferencePage[];
 
 /** The groups of pages that document names. `README.md` and `errors.md` link to them. */

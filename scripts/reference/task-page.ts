@@ -1,7 +1,7 @@
 /** Writes the page of a task or service resource. The client package's calls come first, then its types, then the rest. */
 import { type Docstring, findTags } from "./docstrings.ts";
 import { linkSection } from "./links.ts";
-import { formatLink, joinParagraphs } from "./markdown.ts";
+import { formatGeneratedPage, formatLink, joinParagraphs } from "./markdown.ts";
 import { CALLS, type Call, EXPORTS, type Export } from "./model.ts";
 import type { ReferencePage } from "./pages.ts";
 import { formatCall, formatExport, type ShownTables } from "./sections.ts";
@@ -37,9 +37,9 @@ export function formatTaskPage({ path, title, guide }: ReferencePage, shown: Sho
   const main = calls.filter(({ owner }) => owner.isInClient);
   const contents = main.map((call) => linkSection(path, call, `${call.name}()`));
 
-  return joinParagraphs(
+  return formatGeneratedPage(
     // The suffix distinguishes the page from a guide with the same title.
-    `# ${title} (API)`,
+    `${title} (API)`,
     guide === undefined
       ? ""
       : `For an introduction, see ${formatLink("the guide", path, `../../${guide}`)}. A name that ends with \`?\` is optional.`,

@@ -53,7 +53,7 @@ export function listShownNames(documents: ReadonlyMap<string, string>): Set<stri
     .flatMap(([, text]) => Array.from(text.matchAll(CODE), ([, block, span]) => block ?? span ?? ""));
   const imported = listImports(documents).map(({ name }) => name);
   const entries = [...documents]
-    .filter(([path]) => path.replaceAll("\\", "/").startsWith("docs/sdk/api/"))
+    .filter(([path]) => path.replaceAll("\\", "/").startsWith("docs/reference/sdk/"))
     .flatMap(([, text]) => text.match(API_HEADING) ?? []);
   return new Set([...imported, ...entries, ...code.flatMap((text) => text.match(IDENTIFIER) ?? [])]);
 }

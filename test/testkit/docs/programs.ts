@@ -1,6 +1,6 @@
 /** Assembles the documentation's examples into programs, and runs them against a devnet. */
 import { execFile } from "node:child_process";
-import { copyFileSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, globSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -19,7 +19,7 @@ const NATIVE_LIBRARIES = new URL(
   import.meta.url,
 );
 
-export const TUTORIAL = "packages/wallet/sdk/README.md";
+export const TUTORIAL = "docs/sdk/tutorial.md";
 export const TUTORIAL_INSERTION_POINT = "// Add the next steps above this line.";
 
 export const programSchema = z.object({
@@ -34,21 +34,19 @@ export type Program = z.infer<typeof programSchema>;
 
 const outcomesSchema = z.array(z.object({ failure: z.string().optional(), printed: z.array(z.string()) }));
 
-/** The guides whose examples form one program, with the wallets that they leave open. */
-const GUIDES = [
-  ...["receive", "send", "gifts"].map((name) => ({
-    pages: [`docs/sdk/${name}.md`],
-    wallets: ["shop", "customer"],
-  })),
-  ...["bot", "chat", "history"].map((name) => ({ pages: [`docs/sdk/${name}.md`], wallets: [] })),
-  { pages: ["docs/sdk/react-native.md", "docs/reference/react-native.md"], wallets: ["wallet"] },
-];
+/** The guides whose examples form one program, with the wallets that they leave open. In other guides, each example is a program. */
+const CONTINUOUS_GUIDES: Readonly<Record<string, readonly string[]>> = {
+  "docs/sdk/receive.md": ["shop", "customer"],
+  "docs/sdk/send.md": ["shop", "customer"],
+  "docs/sdk/gifts.md": ["shop", "customer"],
+  "docs/sdk/bot.md": [],
+  "docs/sdk/chat.md": [],
+  "docs/sdk/history.md": [],
+  "docs/sdk/react-native.md": ["wallet"],
+};
 
-/** The pages whose examples are independent programs. */
-const INDEPENDENT_PAGES = [
-  ...["browser", "devnet", "release", "signers", "wallets"].map((name) => `docs/sdk/${name}.md`),
-  ...["networks", "payments", "wallets"].map((name) => `docs/reference/${name}.md`),
-];
+/** The guides whose examples run in other tests. */
+const SEPARATELY_TESTED = [TUTORIAL, "docs/sdk/react.md"];
 
 /** The sections whose examples cannot run with the others, by page. */
 const OMITTED_SECTIONS: Readonly<Record<string, string>> = {
@@ -80,7 +78,7 @@ export function findCodeBlocks(text: string, language = "ts"): string[] {
   return Array.from(blocks, ([, code = ""]) => code);
 }
 
-/** Returns the programs in the guides and in the packages' READMEs, except for the tutorial. Throws if a page has none. */
+/** Returns the programs in the guides and in the packages' READMEs, except for those that other tests run. Throws if a README has none. */
 export function listPrograms(): Program[] {
   const readmes = packagesOf(root)
     .filter(({ layer, name }) => layer !== "apps" && name !== "sdk")
@@ -88,11 +86,16 @@ export function listPrograms(): Program[] {
       // In the other READMEs, comments are only explanations.
       splitPage(`${folder}/README.md`, name === "client" || name === "devnet"),
     );
-  const guides = GUIDES.map(({ pages, wallets }) => {
-    const cleanup = wallets.map((wallet) => `await ${wallet}.close();`);
-    return createProgram(pages.join(" "), [...pages.flatMap(requireExamples), ...cleanup].join("\n"));
-  });
-  return [...readmes, ...guides, ...INDEPENDENT_PAGES.flatMap((page) => splitPage(page))];
+  const guides = globSync("docs/sdk/*.md", { cwd: root })
+    .map((page) => page.replaceAll("\\", "/"))
+    .filter((page) => !SEPARATELY_TESTED.includes(page) && readCodeBlocks(page).length > 0)
+    .sort()
+    .flatMap((page) => {
+      const cleanup = CONTINUOUS_GUIDES[page]?.map((wallet) => `await ${wallet}.close();`);
+      if (cleanup === undefined) return splitPage(page);
+      return createProgram(page, [...requireExamples(page), ...cleanup].join("\n"));
+    });
+  return [...readmes, ...guides];
 }
 
 export function createProgram(name: string, code: string, promisesOutput = true): Program {
