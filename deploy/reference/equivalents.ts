@@ -3,7 +3,7 @@ export interface Answer {
   readonly names: readonly string[];
   /** The commands that accept the setting under the same name. */
   readonly same?: readonly string[];
-  /** The manual omits a setting that has no text. */
+  /** The Markdown for docs/reference/rust-programs.md, which omits a setting that has no text. */
   readonly text?: string;
 }
 
@@ -80,7 +80,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
     { names: ["RUST_LOG", "MC_LOG"], text: "Both set the log filter on every server" },
     {
       names: ["MC_LOG_UDP_JSON"],
-      text: "See [logging](../../packages/node/service/README.md). If a command does not read this variable, collect its standard output instead",
+      text: "See [Logs](#logs). If a command does not read this variable, collect its standard output instead",
     },
     {
       names: ["MC_BRANCH"],
@@ -114,7 +114,7 @@ export const ANSWERS: Readonly<Record<SettingKind, readonly Answer[]>> = {
     },
     {
       names: ["MC_LEDGER_DB_URL", "MC_WATCHER_DB_URL"],
-      text: "Database files are not downloaded. `ledger-from-archive` builds and verifies a ledger from archives, and `watcher` builds its own database. To reuse a downloaded file, [convert it](migration.md)",
+      text: "Database files are not downloaded. `ledger-from-archive` builds and verifies a ledger from archives, and `watcher` builds its own database. To reuse a downloaded file, [convert it](../operators/migration.md)",
     },
     {
       names: ["ORIGIN_LEDGER_PATH"],

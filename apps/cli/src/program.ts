@@ -4,6 +4,7 @@ import { REFERENCE_COMMANDS } from "./commands/compatibility/reference-commands.
 import type { CommandContext } from "./context/command-context.ts";
 import type { CommandEntry } from "./context/command-entry.ts";
 import { SuggestingCommand } from "./context/suggesting-command.ts";
+import { GENERAL_HELP } from "./core/general-help.ts";
 import { hidePasswords } from "./core/hide-passwords.ts";
 import { describeManualLocation } from "./core/manual-location.ts";
 import { allowFalseVariables } from "./options/environment.ts";
@@ -341,6 +342,7 @@ export async function buildProgram(args: readonly string[], context: CommandCont
     // Wrap descriptions even next to long option names. Otherwise the terminal breaks lines mid-word.
     .configureHelp({ minWidthToWrap: 30 })
     .showHelpAfterError("(add --help for usage)")
+    .addHelpText("after", GENERAL_HELP)
     .addHelpText("after", HELP_FOOTER)
     .addHelpText("after", describeManualLocation)
     .exitOverride()

@@ -11,7 +11,7 @@ import {
 import { equalBytes, hexToBytes, utf8 } from "@mobilecoin-ts/crypto";
 import { UserError } from "@mobilecoin-ts/operations";
 import { readAuthoritySpki } from "@mobilecoin-ts/operations/trust";
-import { type Command, InvalidArgumentError } from "commander";
+import { type Command, InvalidArgumentError, Option } from "commander";
 import { writeOutput } from "../files/output-file.ts";
 import { withEnvironment } from "../options/environment.ts";
 
@@ -24,6 +24,8 @@ export interface KeyOptions {
   readonly seed: Uint8Array;
 }
 
+const DEFAULT_SEED = "01".repeat(32);
+
 export function addKeyOptions(program: Command, name: string): Command {
   return withEnvironment(program.command(name), {
     "--fog-report-url": "MC_FOG_REPORT_URL",
@@ -31,7 +33,6 @@ export function addKeyOptions(program: Command, name: string): Command {
     "--fog-authority-root": "MC_FOG_AUTHORITY_ROOT",
     "--fog-authority-spki": "MC_FOG_AUTHORITY_SPKI",
     "--output-dir": "MC_OUTPUT_DIR",
-    "--seed": "MC_SEED",
     "--num": "MC_NUM",
   })
     .option("--fog-report-url <uri>", "Fog report server for the accounts")
@@ -45,11 +46,11 @@ export function addKeyOptions(program: Command, name: string): Command {
       "Fog authority key as a SubjectPublicKeyInfo, instead of a certificate",
     )
     .option("--output-dir <folder>", "output directory")
-    .option(
-      "-s, --seed <hex>",
-      "seed for the recovery phrases, 64 hex digits",
-      parseSeed,
-      parseSeed("01".repeat(32)),
+    .addOption(
+      new Option("-s, --seed <hex>", "seed for the recovery phrases, 64 hex digits")
+        .env("MC_SEED")
+        .argParser(parseSeed)
+        .default(parseSeed(DEFAULT_SEED), DEFAULT_SEED),
     );
 }
 

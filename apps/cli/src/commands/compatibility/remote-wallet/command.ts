@@ -16,6 +16,8 @@ import {
 import { printLine } from "../../../terminal/terminal.ts";
 import { RemoteWalletService } from "./remote-wallet-service.ts";
 
+const DEFAULT_URI = "insecure-remote-wallet://127.0.0.1:9090/";
+
 interface RemoteWalletOptions extends FogUriOptions {
   readonly dataDir?: string;
   readonly listenUri: ServiceUri;
@@ -28,12 +30,12 @@ interface RemoteWalletOptions extends FogUriOptions {
 export function addRemoteWalletCommand(program: Command, context: CommandContext): void {
   addFogUriOptions(addDataDirOption(program.command("remote-wallet")))
     .description(
-      "serve Fog wallets to a conformance test, which opens them by recovery phrase and queries their balances",
+      "serve the reference's remote_wallet.RemoteWalletApi to a conformance test, which opens Fog wallets by recovery phrase and queries their balances",
     )
     .addOption(
       new Option("--listen-uri <uri>", "URI to listen on; callers send their recovery phrases to it")
         .env("MC_LISTEN_URI")
-        .default(new ServiceUri("remoteWallet", "insecure-remote-wallet://127.0.0.1:9090/"))
+        .default(new ServiceUri("remoteWallet", DEFAULT_URI), DEFAULT_URI)
         .argParser(uriOf("remoteWallet")),
     )
     .option(
