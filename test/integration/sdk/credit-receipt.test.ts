@@ -1,4 +1,4 @@
-/** Runs the receipt handler of docs/sdk/receive.md, and the cutoff procedure of docs/upgrading.md. */
+/** Runs the receipt handler and the cutoff procedure of docs/sdk/receipts.md. */
 import { readFileSync } from "node:fs";
 import { generateMnemonic, type OpenWallet, openWallet } from "@mobilecoin-ts/client";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
@@ -54,7 +54,7 @@ function reencode(bytes: Uint8Array): string {
 
 test("the guide contains the tested handler", () => {
   const read = (path: string) => readFileSync(new URL(path, import.meta.url), "utf8");
-  expect(read("../../../docs/sdk/receive.md")).toContain(read("credit-receipt.ts"));
+  expect(read("../../../docs/sdk/receipts.md")).toContain(read("credit-receipt.ts"));
 });
 
 test("a payment is credited once, to its sender, and not if a request counts it", async () => {

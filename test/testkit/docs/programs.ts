@@ -36,9 +36,11 @@ const outcomesSchema = z.array(z.object({ failure: z.string().optional(), printe
 
 /** The guides whose examples form one program, with the wallets that they leave open. In other guides, each example is a program. */
 const CONTINUOUS_GUIDES: Readonly<Record<string, readonly string[]>> = {
-  "docs/sdk/receive.md": ["shop", "customer"],
-  "docs/sdk/send.md": ["shop", "customer"],
-  "docs/sdk/gifts.md": ["shop", "customer"],
+  "docs/sdk/receive.md": [],
+  "docs/sdk/deposit-addresses.md": [],
+  "docs/sdk/receipts.md": [],
+  "docs/sdk/send.md": [],
+  "docs/sdk/gifts.md": [],
   "docs/sdk/bot.md": [],
   "docs/sdk/chat.md": [],
   "docs/sdk/history.md": [],

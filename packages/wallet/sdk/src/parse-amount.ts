@@ -25,6 +25,12 @@ const NUMBER = /^(?=\.?\d)(\d{1,3}(?: \d{3})+|\d*)(?:\.(\d*))?$/;
  * It accepts the output of `formatAmount` for any non-negative amount, and typed numbers such as `.5 MOB` and `5. MOB`. It
  * rejects ambiguous input such as `1,500 MOB`.
  *
+ * It never rounds, so `12.50000000 eUSD` is valid, but `12.50000001 eUSD` is not. It rejects negative numbers and
+ * exponents, and ignores the case of a symbol. MOB has 12 decimal places, and eUSD has 6.
+ *
+ * A number without a symbol counts whole MOB, whole eUSD, or the smallest units of any other token. Those units can
+ * also be written as `5 units of token 8192` on every network.
+ *
  * @param text A decimal number, followed by a token's symbol.
  * @param tokenOrNetwork The expected token's id, with which the text may omit the symbol, or the network whose token
  * list names tokens other than MOB and eUSD.

@@ -1,6 +1,10 @@
 /**
  * A network's token list only adds symbols. It cannot change MOB, eUSD or the unit of a number without a symbol, so an
  * amount that is valid without a list has the same value with every list.
+ *
+ * An entry is ignored if it shares its id or symbol with MOB, eUSD or another entry, or if its symbol is invalid. A
+ * valid symbol starts with a letter, and consists of ASCII letters and digits, which a single `.`, `_` or `-` may
+ * separate.
  */
 
 import { isObject, requireKnownFields } from "./known-fields.ts";

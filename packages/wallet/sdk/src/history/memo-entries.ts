@@ -1,3 +1,23 @@
+/**
+ * The ledger does not link inputs to outputs, so the transactions of another device or a lost store are reconstructed from
+ * memos, which record less than the store:
+ *
+ * - A payment, burn, merge or gift is one entry with the same id. It has the last payee's address hash instead of the addresses.
+ * - A payment to one of the account's own addresses is one `selfTransfer` with the same id. A batch that pays the account is a
+ *   `sent` entry for the whole batch, and a `received` entry for each of the account's payees.
+ * - A swap with another account is a `sent` and a `received` entry, until the maker passes the offer to `swaps.reserve`. A
+ *   cancelled offer is a `selfTransfer`, and so is an own offer that the account took (see own-swap.ts).
+ * - Spends without memos are one `sent` entry per block and token.
+ *
+ * A memo that claims more than the block spent is ignored. Any sender can forge a change memo on an ordinary subaddress, so such
+ * memos count only if exactly one combination of them accounts for the block's remaining inputs. Otherwise, their outputs are
+ * incomplete `received` entries, and the block's outflow without a memo is incomplete too. The exception is a block's only
+ * output: if it exceeds the inputs, it is one incomplete `selfTransfer`. A payer who knows the exact inputs of a spend without a
+ * memo can still forge a match, so deposits must not be credited from the history.
+ *
+ * Change that arrives in a block without a known spend is incomplete, and has the origin `unknown`. It is a `selfTransfer`, or
+ * `received` if it has no memo or is on an ordinary subaddress, which anyone can pay.
+ */
 import { burnAddress, shortAddressHash } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { giftCodeShortHash } from "@mobilecoin-ts/transaction";

@@ -220,7 +220,8 @@ export class Payment implements PaymentTerms {
    * @throws `IdempotencyKeyContested` if the ledger does not show what the key has paid.
    * @throws `StoredState` if a devnet is reverted.
    * @throws `OutcomeUnknown` if the wallet is closed first, or, with the cause `AttestationRefused`, if no consensus node
-   * or no server of a Fog service runs a trusted enclave. The payment can still land.
+   * or no server of a Fog service runs a trusted enclave. The payment can still land. After `AttestationRefused`, follow
+   * that error's remedy, reopen the wallet and wait again.
    * @throws The signal's reason if `signal` aborts. The payment can still land.
    * @example
    * ```ts

@@ -63,6 +63,9 @@ export interface ReceiptOptions {
   /**
    * The address that the output's memo must authenticate as its sender. Use the address that you have stored for the
    * receipt's author, and never one that arrives with the receipt.
+   *
+   * The user's own transfers and change never match, and neither does a payment without a sender memo. Their funds
+   * still count toward the balance.
    */
   readonly from: PublicAddress | string;
 }

@@ -5,11 +5,15 @@ import type { PaymentOutcome } from "./model/outcome.ts";
 /**
  * The status of a payment in detail. To decide whether to pay again, use `Payment.outcome`. `paid` is final. `void` is also final, unless the caller retries the payment with the same
  * idempotency key, or `OpenWallet.reconcile` finds such a retry in the ledger.
+ *
+ * The outcome of `void` is `unpaid`. So is that of `prepared` and `unsigned`, until a transaction has left the wallet. Every
+ * other state except `paid` has the outcome `unknown`.
  */
 export type PaymentStatus =
   /**
    * A call to `pay` is waiting for the change of another payment, and then builds the transaction. `discard` cancels the
-   * payment. It becomes `void` if that call or its process ends first.
+   * payment. It becomes `void` with the reason `interrupted` if that call fails first, or about a minute after its process
+   * dies. Paying again with the same key resumes it.
    */
   | { readonly state: "waiting" }
   /** The transaction is stored and has not been submitted. */
@@ -47,7 +51,7 @@ export type PaymentStatus =
   /** None of the payment's transactions can ever be included in a block. */
   | {
       readonly state: "void";
-      /** Why the payment can never land. With `keyReused`, the key has paid other terms unless `isCancelled` is set. */
+      /** Why the payment can never land. With `keyReused`, the key has paid other terms unless `isCancelled` is set, so check `history` before a refund. */
       readonly reason: VoidReason;
     };
 

@@ -38,7 +38,7 @@ export interface SwapOffer {
 }
 
 export interface OfferOptions {
-  /** Allows partial fills of at least `minFill`, in the offered token. The Android SDK rejects such an offer. */
+  /** Allows partial fills of at least `minFill`, in the offered token. The Android and iOS SDKs cannot accept such an offer. */
   readonly partial?: {
     /** The least that a taker can take, in the offered token. */
     readonly minFill: AmountLike;
@@ -121,9 +121,11 @@ export class Swaps {
    * Syncs, and signs and returns an offer to exchange one amount for another.
    *
    * The wallet does not publish the offer: the caller delivers its bytes to the counterparty. They include the
-   * membership proofs that the Android and iOS SDKs need.
+   * membership proofs that the Android and iOS SDKs need, which stay valid as the ledger grows. If a stored offer lacks
+   * them, cancel it and create a new one.
    *
-   * An offer reserves a whole output, which can be worth more than `offerAmount`.
+   * An offer reserves a whole output, which can be worth more than `offerAmount`. It is signed with the account's own keys,
+   * even if payments use an external `signer`.
    *
    * @param offerAmount The amount that the account gives.
    * @param requestAmount The amount that the account receives, in a different token.
@@ -271,7 +273,8 @@ export class Swaps {
   /**
    * Syncs, and accepts an offer: pays the requested amount and receives the offered amount, less the fee.
    *
-   * The call is idempotent.
+   * The call is idempotent. It also accepts an offer without membership proofs, and copies that differ only in their proofs
+   * are the same offer.
    *
    * @param offer The offer or its bytes.
    * @param options The amount to take, and the fee limit in the offered token.

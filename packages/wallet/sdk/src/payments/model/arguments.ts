@@ -18,6 +18,10 @@ import { generateKey } from "./payment-ids.ts";
  * An amount with its token: a string such as `"12.5 MOB"`, which must include the symbol, or the result of
  * `parseAmount`. A bare bigint is also accepted: it counts smallest units of the token that the call otherwise uses, so
  * the SDK cannot detect that it was meant for another token.
+ *
+ * That token is `tokenId`, or else the payment request's token, or else MOB. A request that names a token but no amount
+ * therefore chooses the token of a bare bigint, so pass an `Amount` if you do not trust the request. If an amount, a
+ * fee, `tokenId` and a request disagree about the token, the call throws `InvalidPayment`.
  */
 export type AmountLike = string | bigint | Amount;
 

@@ -42,6 +42,12 @@ function getAttached(): WeakMap<object, ErrorOutcome> {
  * The outcome is `unknown` if the error does not show it. An `SdkError` from an `OpenWallet` also has both fields in
  * its `data`. It also accepts a `ServiceClientError` from a withdrawal.
  *
+ * It never returns `paid`, because the key may have paid other payees or amounts than the failed call requested. After
+ * an abort, it always returns `unknown`, so read the payment. `IdempotencyKeyReused` is also `unknown` unless the key
+ * was cancelled, but no retry can help, so check for that code first.
+ *
+ * `RepeatedPayment` has no key, because the earlier payment's key would report a second order as paid.
+ *
  * @param error The value that the call threw.
  * @returns The outcome, and the idempotency key with which to retry.
  * @example

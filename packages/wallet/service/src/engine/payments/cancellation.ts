@@ -185,13 +185,13 @@ export class Cancellation {
     else if (isInternalKey(this.#key) || (await logs.findStored(this.#key)) !== undefined) {
       throw new SdkError(
         "InvalidPayment",
-        "cannot cancel this idempotency key, because the service assigns it to a transaction that has no lock; see docs/reference/payments.md#payments-that-cannot-take-a-lock",
+        "cannot cancel this idempotency key, because the service assigns it to a transaction that has no lock; see docs/reference/json-rpc.md#cancel_transaction",
       );
     }
     if (send !== undefined) return send;
     throw new WalletServiceError(
       "ViewOnly",
-      "a cancellation needs the spend key, but this account is view-only; see docs/reference/payments.md#payments-that-cannot-take-a-lock",
+      "a cancellation needs the spend key, but this account is view-only; see docs/reference/json-rpc.md#cancel_transaction",
     );
   }
 
