@@ -1,3 +1,19 @@
+/**
+ * A network starts only in a directory that is empty or already belongs to it. The directory contains:
+ *
+ * | Path | Contents |
+ * |---|---|
+ * | `.mobilecoin-devnet` | The marker that identifies a local network's directory |
+ * | `network.json` | The format version, topology, block version, ports and message-signing keys, readable only by the owner |
+ * | `tokens.json`, `governors/` | The token configuration in the reference's format, and the key that governs and mints each token |
+ * | `trusted-identities.json`, `*-enclave.css` | The consensus enclave that wallets trust, and each enclave's SIGSTRUCT |
+ * | `attestation/`, `seal/` | The development root that anchors all evidence, and the simulated CPU sealing key |
+ * | `fog/` | The recovery database (unless it is on a server), the ingest servers' state and the report signing key |
+ * | `nodes/NAME/` | `network.toml`, `ledger/`, `archive/`, the sealed block-signing key and, with `processes`, `node.log` |
+ * | `wallet-service/`, `explorer/` | The wallet service's accounts, and the explorer's index, which is built on the first request |
+ * | `snapshots/`, `revert-id`, `reverting` | The snapshots, the id of the last revert, and the snapshot that a revert is restoring |
+ * | `node.json` | The process id, port and token of the control server, while the network is running |
+ */
 import { mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DEVELOPMENT_CERTIFICATE_FILE, DEVELOPMENT_KEY_FILE } from "@mobilecoin-ts/attestation/files";

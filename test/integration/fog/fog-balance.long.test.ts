@@ -52,7 +52,7 @@ test("wallets report the correct balance for their block count despite Fog disru
     for (let blockCount = -1; blockCount < final;) {
       const synced = await phone.sync(connection);
       blockCount = Number(synced.blockCount);
-      // The Android SDK does not scan missed blocks (docs/sdk/phone-sdks.md#sdk-bugs-that-operators-will-meet).
+      // The Android SDK does not scan missed blocks (docs/sdk/phone-sdks.md#known-bugs).
       const missed = phone.sdk === "android" && blockCount > LOST_BLOCK ? BLOCKS[LOST_BLOCK]!.credits : [];
       const hidden = missed.reduce((sum, [owner, value]) => (owner === account ? sum + value : sum), 0n);
       const place = `${step.name}, ${phone.sdk} account ${account}, at ${blockCount} blocks`;

@@ -34,6 +34,9 @@ export interface AppGatewayOptions {
 /**
  * Starts the gateway, which serves the network description, the faucet, the explorer and the archives to local apps and web pages.
  *
+ * Pages of any origin can call it. Its root shows the live tour, whose guides are under `/guides/`. Without `webApps`, or
+ * with Fog credentials, the root is a static page with links and the faucet's form.
+ *
  * @throws ServiceError `Listen`
  */
 export async function startAppGateway(options: AppGatewayOptions): Promise<AsyncDisposable> {

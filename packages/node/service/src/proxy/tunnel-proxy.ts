@@ -13,6 +13,13 @@ import { openTunnel, type ProxyAddress, parseProxyUrl } from "./tunnel.ts";
  * names. If it fails, requests fail, and nothing connects directly. Unless the URL has a login, each connection gets its
  * own SOCKS login, so that Tor uses separate circuits.
  *
+ * It covers only that connection's requests, so send your own with `proxy.fetch(url)`. An HTTP proxy must allow `CONNECT`
+ * to every port that you use. Percent-encode special characters in a login. Deno needs `--allow-env`, and `--allow-net` for
+ * the proxy.
+ *
+ * Without a proxy, the runtime may apply `HTTP_PROXY`. To reach a devnet on Bun or Deno, then set
+ * `NO_PROXY=localhost,127.0.0.1`.
+ *
  * @param url `socks5://host:port` or `http://host:port`, optionally with `user:password@` before the host.
  * @throws ServiceError `Proxy` if the URL is invalid.
  * @example

@@ -12,6 +12,14 @@ import { TunnelProxy } from "./tunnel-proxy.ts";
  * `fetch`, and to the default agents of `node:http` and `node:https`. The proxy behaves as described for `createProxy`.
  * Call this function before you open a wallet. After you dispose of the result, new connections are direct.
  *
+ * Call it again in each worker thread. Sockets that your own code opens stay direct. Loopback destinations use the proxy
+ * too, and `NO_PROXY` has no effect. Replacing undici's global dispatcher does not affect the SDK or the global `fetch`.
+ *
+ * PostgreSQL must then be on a loopback IP address or a Unix socket. A private S3 archive needs `AWS_ACCESS_KEY_ID`,
+ * `AWS_SECRET_ACCESS_KEY` and a region in its URL or `AWS_REGION`, because profiles and instance roles are not used.
+ *
+ * Requests that belong to no wallet connection, such as archive downloads and webhooks, share one SOCKS login.
+ *
  * @param url `socks5://host:port` or `http://host:port`, optionally with `user:password@` before the host.
  * @throws ServiceError `Proxy` if the URL is invalid, a proxy is already set, a logger sends UDP packets to another
  * machine, or the runtime is not Node.js. On Bun and Deno, use `createProxy`.

@@ -72,6 +72,14 @@ export interface HttpTransport extends Transport, Disposable {
  * section 2.12). The public networks provide gateways for this protocol, and this project's servers support it
  * natively. The transport works on any platform that has `fetch`.
  *
+ * In Node.js, it uses HTTP/1.1, so that a dead connection or a large download affects only one request. A custom `fetch`
+ * does too, unless it passes its own `dispatcher` or awaits something first. It must pass its options on for `useProxy` to
+ * apply.
+ *
+ * A failed call drops the load balancer's cookies, so that the retry can reach another replica. A page cannot do that, so a
+ * gateway or the load balancer must replace a stale cookie. Browsers send cookies only to a server that lists the page's
+ * origin. With `*`, they log one CORS error per connection, and continue without cookies.
+ *
  * @throws TypeError if both `fetch` and `proxy` are set.
  */
 export function httpTransport(uri: ServiceUri, options: HttpTransportOptions = {}): HttpTransport {

@@ -1,6 +1,9 @@
 /**
  * Prepares a wallet's store for verified blocks. A store has a verified start only if its scanned state holds nothing
  * from Fog, and its scan covers every block from that start on. See docs/internals/adr/0024.
+ *
+ * The scan starts before `firstBlock` if the store has an earlier output, or if Fog names one for the default subaddress or
+ * the first 1,000 issued ones. Fog can withhold such an output, so apps must not rely on that.
  */
 import { AccountKey } from "@mobilecoin-ts/account";
 import { f, message } from "@mobilecoin-ts/wire";

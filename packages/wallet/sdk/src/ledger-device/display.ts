@@ -20,6 +20,9 @@ export interface DeviceAddress {
 /**
  * Returns how the MobileCoin app displays an address. The app's Address screen shows only the main address of account
  * 0, and the user has to open it on the device.
+ *
+ * Tell the user to choose `fogSetting` in the app's Settings, press both buttons, open Address, and compare each of the
+ * `pages`. To check any other address, derive it on a second computer.
  */
 export function describeDeviceAddress(address: PublicAddress): DeviceAddress {
   const fogId = fogIdOf(address);

@@ -44,11 +44,25 @@ export interface LedgerSignerOptions {
 /**
  * A signer whose spend key is on a Ledger device. Calls run one at a time. They throw SdkError `DeviceNotConnected`,
  * `DeviceLocked`, `DeviceWrongApp`, `DeviceWrongAccount`, `DeviceRejected`, `DeviceUnsupported` or `DeviceFailed`.
+ *
+ * A payment that fails with one of these errors sends no new transaction. If the wallet was requesting key images, it
+ * throws `SignerUnavailable` with that error as its `cause`. Retry with the same idempotency key.
+ *
+ * If the fee changes, a replacement transaction needs another approval. After one device error, the wallet requests it
+ * again only when you call `pay` with the same key. The first transaction can be confirmed until it expires, so `pay`
+ * throws `OutcomeUnknown` unless nodes only rejected it and the payment has a key. If it has none, use its `id` from
+ * `wallet.openPayments` as the key.
+ *
+ * An aborted call makes the app discard the transaction and its approval. The app then shows "Loading Transaction" until
+ * the user presses both buttons.
  */
 export interface LedgerSigner extends Required<TransactionSigner>, AsyncDisposable {
   /**
    * Returns the account's view keys, to pass to `openWallet`. If `fog` is set, their main address uses that Fog service,
    * and the warning for `subaddressKeys` applies. The keys find the same funds with and without it.
+   *
+   * Only the main address uses Fog, so call `subaddressKeys` for others. Store the address with the view keys, so that you
+   * request it only once.
    */
   viewKeys(options?: SignerCallOptions & { readonly fog?: FogInfo | undefined }): Promise<ViewAccountKey>;
   /**
@@ -69,6 +83,13 @@ export interface LedgerSigner extends Required<TransactionSigner>, AsyncDisposab
 /**
  * Creates a signer for the MobileCoin app on a Ledger device. It connects at first use, and reconnects after the device
  * has been unplugged or has switched apps.
+ *
+ * The app signs for block versions 2 to 4, and spends at most 2^63 - 1 smallest units of each token per transaction, or
+ * about 9.2 million MOB. The wallet can claim gifts and accept swap offers, but creating either throws `SpendKeyNeeded`.
+ *
+ * In Node.js, the transport is a native module, and on Linux it needs Ledger's udev rules. In a browser, WebHID needs
+ * HTTPS. Make the first call from a click handler, so that the device chooser can open. A page that relays commands for a
+ * worker can import `connectWebHid` from `mobilecoin-ts/sdk/ledger-device/webhid`, which loads no cryptography.
  *
  * @throws RangeError if `accountIndex` is not an integer from 0 to 2^31 - 1.
  * @example

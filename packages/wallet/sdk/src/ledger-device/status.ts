@@ -1,11 +1,11 @@
 /** The progress of a call to a Ledger device. Every call that reaches the front of the queue ends with `idle`. */
 export type LedgerStatus =
   | { readonly kind: "connecting" }
-  /** The device shows "Sync Wallet?" and waits for the user. */
+  /** The device shows "Sync Wallet?", as it does after the app opens or locks. The signer waits for 60 seconds. */
   | { readonly kind: "approveSync" }
   /** The device is computing key image `current` (counting from 1) of `total`. */
   | { readonly kind: "keyImages"; readonly current: number; readonly total: number }
-  /** The device shows the transaction and waits for the user. */
+  /** The device shows the transaction. The signer waits for 5 minutes. */
   | {
       readonly kind: "approveTransaction";
       /** The hex-encoded hash that the device shows if it cannot show recipients and amounts (blind signing). */

@@ -19,6 +19,10 @@ const FOG_AUTHORITY =
 /**
  * The main network as published in February 2026, running release 7.0.0. Its Fog service may require credentials, which
  * the operator issues to apps.
+ *
+ * It trusts only the enclaves of that release. If the network upgrades them, wallets throw `AttestationRefused` and send
+ * nothing. Install a version of this package that has the new measurements, or get them from the operators and serve them
+ * as an update (see `updatedNetwork`). The same applies to `testnet`.
  */
 export const mainnet: Network = {
   name: "MobileCoin",

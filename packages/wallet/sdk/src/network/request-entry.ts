@@ -1,4 +1,9 @@
-/** A request to a server has finished. Each retry is a separate request. */
+/**
+ * A request to a server has finished. Each retry is a separate request.
+ *
+ * `result` describes only the transport, so it is `ok` even if a node rejects a transaction or an enclave fails
+ * attestation. A request that waits for the next block is slow by design.
+ */
 export interface RequestEntry {
   /** The kind of entry. */
   readonly type: "request";

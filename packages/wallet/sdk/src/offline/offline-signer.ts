@@ -40,6 +40,9 @@ export type SignerRequest =
        * The outputs sent to subaddresses that wallets do not scan by default. The report treats these outputs as
        * belonging to the account, but the owner may not find them without knowing the subaddress index. Show them as a
        * warning before signing.
+       *
+       * It omits the change and gift code subaddresses, indices below 100, and subaddresses that receive no more than the
+       * transaction spends from them.
        */
       readonly unusualOutputs: readonly { readonly subaddress: bigint; readonly amount: Amount }[];
       /**

@@ -44,6 +44,9 @@ export interface ScanPlan {
  * Returns the block at which a scan should start, and the scan's estimated size. It needs no keys. Missing or
  * inconsistent block timestamps move the start earlier, to block 0 if necessary.
  *
+ * A scan starts 100 blocks before the end for `"new"`, and at least two days early for a month. Timestamps are not
+ * verified, so a server that consistently reports early times can cause a late start.
+ *
  * @throws RangeError if `since` is invalid or in the future. Also throws the same errors as the network's reads.
  * @example
  * ```ts

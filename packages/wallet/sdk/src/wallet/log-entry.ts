@@ -7,6 +7,8 @@ import type { PaymentStatus } from "../payments/status.ts";
 /**
  * An entry of a wallet's debug log. It can be serialized as JSON, and never contains an amount, an address, a key, a URL
  * or an error message.
+ *
+ * The entries do show when the wallet paid, so do not upload them without the user's consent.
  */
 export type WalletLogEntry =
   | RequestEntry
@@ -14,7 +16,7 @@ export type WalletLogEntry =
   | {
       /** The kind of entry. */
       readonly type: "payment";
-      /** A label that is the same in all of the payment's entries, even after a restart. It does not reveal the id. */
+      /** A label of eight hex digits, which is the same after a restart. Matching it with an id needs the view key. */
       readonly payment: string;
       /** The payment's purpose. */
       readonly purpose: PaymentPurpose;
@@ -23,7 +25,7 @@ export type WalletLogEntry =
       /** The `result` of a `refused` payment, or the `reason` of a `void` one. */
       readonly reason?: string;
     }
-  /** The log cannot report something. */
+  /** The log cannot report something, such as the requests of a custom connection. */
   | {
       /** The kind of entry. */
       readonly type: "notice";

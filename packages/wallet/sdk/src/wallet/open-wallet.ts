@@ -48,6 +48,10 @@ export interface OpenWalletOptions {
    *
    * By default, the wallet trusts Fog. Reading a conversation's `received` then throws, and in Node.js, so do
    * `paidRequests`, `verifyReceipt` and `receivedOutputs`. Pass `false` to use them with Fog's results.
+   *
+   * With `true`, the wallet contacts the nodes directly even if the description has a gateway, and never falls back to Fog,
+   * which only supplies rings. If an `s3:` archive needs credentials or has no region, import `openWallet` from the full
+   * package.
    */
   readonly verifyBlocks?: boolean | undefined;
   /** @internal Whether the wallet belongs to a React Native app, which is not a server even if its tests run in Node.js. */
@@ -65,6 +69,9 @@ export interface OpenWalletOptions {
    * Pass every index that you hand out, on every start, so that a restored wallet finds its payments.
    * Over Fog, a range can have at most 1,000 indexes. Otherwise, a range of 100,000 costs about two seconds of CPU
    * time, once, when an output matches none of the standard subaddresses.
+   *
+   * The store remembers the subaddresses that were tracked or handed out when it was last saved. Over Fog, a wallet tracks
+   * at most 1,000 of those that a wallet with a ledger issued, and only `recover` finds payments to the rest.
    */
   readonly subaddresses?: Iterable<Subaddresses>;
   /** @internal The subaddresses that the caller stores instead of the wallet. */
@@ -80,12 +87,18 @@ export interface OpenWalletOptions {
    * The number of consecutive subaddresses to track automatically, from index 0 and after each subaddress that has
    * received a payment. Handing out an address does not extend it. Defaults to 100. Over Fog, it defaults to 0 and can
    * be at most 1,000.
+   *
+   * Over Fog, each tracked subaddress adds two search keys to a query. With 0, the wallet also does not track the
+   * subaddresses that memos reveal, such as those of invoices and of redirected change.
    */
   readonly gapLimit?: bigint;
   /**
    * The first block that can contain the account's outputs. Defaults to the value in `account`, then to the value saved
    * in the store, and finally to 0. If it is earlier than the saved value, scanning starts over. With Fog, only
    * `recover` uses this option. With `verifyBlocks`, the scan starts earlier if Fog or the store has an earlier output.
+   *
+   * A later value than the saved one applies only with `rescan`. After an earlier one, a view-only wallet needs its key
+   * images again.
    */
   readonly firstBlock?: bigint;
   /**
@@ -98,6 +111,10 @@ export interface OpenWalletOptions {
    * read from the store when needed, so that a long history does not make the wallet slower or larger. In that mode, use
    * `snapshot.unspent` and `wallet.history` instead of `snapshot.outputs` and `snapshot.paidRequests`. Any store can be
    * opened in either mode.
+   *
+   * A paged wallet keeps about 1,000 recent spent outputs in memory. Its first save archives the existing history, which
+   * takes longer than usual, and `gifts.list` reads all of it. If the archive is damaged, a call that needs it throws
+   * `StoreDamaged`: open the wallet with `rescan`.
    */
   readonly history?: "full" | "paged";
   /** @internal The number of entries per chunk of a paged history. Simulations lower it, so that short histories are paged. */
@@ -134,6 +151,9 @@ export interface OpenWalletOptions {
   readonly targetOutputCount?: number;
   /**
    * An external signer, which is used instead of the account's spend key. It lets a view-only account send payments.
+   *
+   * The wallet requests new key images after each sync. `sync` and new payments wait for them. The status of a submitted
+   * payment waits for at most one second, so `confirmed()` can resolve while the change is still unverified.
    */
   readonly signer?: TransactionSigner;
   /**
@@ -169,6 +189,9 @@ const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
  * The stored state is available immediately, and pending payments are tracked until they finish. If no payments are
  * pending, the wallet does not contact the network until a call requires it, except that a store's first use with
  * `verifyBlocks` reads the chain's height.
+ *
+ * Several wallets and processes can share a store. One that is already open resumes another's payment if it is still
+ * pending after ten seconds, and both can safely send it.
  *
  * @param options The account, its network and its store.
  * @returns The open wallet. Call `close` when you have finished with it, or declare it with `await using`.

@@ -15,6 +15,8 @@ export interface RestorableOutputs {
  * Restores an account in memory, and returns the outputs that it finds without a recovery scan. Any other unspent
  * output below `blockCount` needs a scan after each restore, until it is paid to the account's own address.
  *
+ * To move such outputs, pass up to 16 at a time to `pay` as `inputs`.
+ *
  * @throws The same errors as `openWallet` and `sync`.
  */
 export async function listRestorableOutputs(

@@ -28,13 +28,13 @@ export function addDevnetCommand(program: Command, context: CommandContext, runL
     )
     .option(
       "--base-port <port>",
-      "move all ports to a range of up to 100 that starts here; also applies to later runs",
+      "move all ports to a range of up to 100 that starts here, and fail if one is in use; also applies to later runs (default: 3100 and the reference's ports, or free ones if they are in use)",
       parseWholeNumber(1024, 65_535),
     )
     .option("--no-fog", "do not run Fog, the services that let mobile wallets find their payments")
     .option(
       "--fog-token-secret <hex>",
-      "32-byte test secret; if set, Fog requires client tokens derived from it",
+      "32-byte test secret; if set, Fog requires client tokens derived from it, which the web wallet and the wallet commands fetch automatically",
       parseTokenSecret,
     )
     .option("--no-wallet-service", "do not run the wallet service, which otherwise starts with Fog")
@@ -44,7 +44,7 @@ export function addDevnetCommand(program: Command, context: CommandContext, runL
     )
     .option(
       "--phone [address]",
-      "serve phones and emulators on one port; pass 0.0.0.0 to allow your local network (default address: 127.0.0.1)",
+      "serve phones and emulators on one port; pass 0.0.0.0 to let anyone on your local network use the test funds (default address: 127.0.0.1)",
     )
     .option(
       "--phone-port <port>",
@@ -53,9 +53,12 @@ export function addDevnetCommand(program: Command, context: CommandContext, runL
     )
     .option(
       "--fresh",
-      "delete the network in the data directory and start over (keeps accounts and your own files)",
+      "delete the network in the data directory, with its snapshots, and start over (keeps accounts and your own files)",
     )
-    .option("--no-prompt", "show the node status until Ctrl-C instead of a prompt")
+    .option(
+      "--no-prompt",
+      "show the node status until Ctrl-C instead of a prompt; pass it in scripts, because the network stops when the prompt's input ends",
+    )
     .addHelpText(
       "after",
       `${examples(
@@ -68,6 +71,24 @@ export function addDevnetCommand(program: Command, context: CommandContext, runL
       )}
 At the prompt, type any command, with or without "mobilecoin": send --from devnet-0 --to alice --amount 12.5
 Other terminals can run the full commands, which find the running network through the data directory.
+
+To run several networks, give each a data directory and a base port at least 100 apart. Fog addresses
+contain a port, so a network that has run Fog can change its base port only with --fresh.
+
+A network with Fog serves these paths at http://localhost:3100, or at the base port:
+  /                     the live tour and a faucet form
+  /wallet/, /explorer/  the web wallet and the block explorer
+  /network.json         the network description, for localNetwork() and --network
+  /faucet               POST {"address": "CODE", "amount": "12.5", "tokenId": "0"} for test funds;
+                        the amount defaults to 100, and can be up to 10000
+  /api/v1/              the explorer's API
+  /archives/NODE/       each node's block archive
+  /fog-credentials      a username and password, if --fog-token-secret is set
+  /metrics/SERVICE      the metrics of fog-ingest, fog-view, fog-ledger, fog-report or explorer
+The --phone port serves only /network.json, /faucet and a wallet's calls, over plain HTTP.
+
+MC_LOG sets the log filter, such as debug. MC_SCP_DEBUG_DUMP names a directory in which each node
+records its consensus messages, for: mobilecoin consensus-tool scp-log
 `,
     )
     .action(async (options: DevnetCommandOptions) => {

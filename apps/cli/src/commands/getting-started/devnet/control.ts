@@ -22,6 +22,29 @@ const DELAY_HINT =
   "Waiting for the network, which may still be starting. If you suspended it with Ctrl-Z, run fg or bg there.\n";
 const DELAY_HINT_MS = 3_000;
 
+const STOP_NOTES = `
+It also succeeds if no network is running. Use it in scripts, because npx does not always forward SIGTERM.
+`;
+
+const MINE_NOTES = `
+Mined blocks bypass consensus, so the nodes restart and forget their pending transactions. The command
+finishes once Fog wallets can see the blocks. Ctrl-C keeps the blocks mined so far.
+`;
+
+const SNAPSHOT_NOTES = {
+  snapshot: `
+A snapshot contains the ledgers, Fog, the explorer, the wallet service, the fees and the block version.
+Taking one restarts the network and clears its faults. It is not possible with --database.
+`,
+  revert: `
+The network restarts, and its faults are cleared. All snapshots remain available.
+
+The data directory's accounts forget payments that are not in the ledger, the devnet's wallet service
+forgets later accounts, and the web wallet resyncs. Any other wallet that has synced a discarded block
+needs a new store. Restart a wallet service of your own, with a new --wallet-db if it reports ledgerMismatch.
+`,
+};
+
 interface StatusOptions extends SharedOptions {
   readonly watch?: boolean;
 }
@@ -82,7 +105,7 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
 
   addDataDirOption(devnet.command("stop"))
     .description("stop the running network and wait until its ports are free; its data is kept")
-    .addHelpText("after", examples("mobilecoin devnet stop"))
+    .addHelpText("after", `${STOP_NOTES}${examples("mobilecoin devnet stop")}`)
     .action(async (_options: SharedOptions, command: Command) => {
       const { dataDir } = optionsOf(command);
       // At the network's own prompt, this command must finish before the network can stop.
@@ -95,7 +118,7 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
   addJsonOption(addDataDirOption(devnet.command("mine")))
     .description("append blocks that contain no payments, for example to let a payment expire")
     .argument("<count>", `number of blocks, 1 to ${MAX_MINED_BLOCKS}`, parseWholeNumber(1, MAX_MINED_BLOCKS))
-    .addHelpText("after", examples("mobilecoin devnet mine 1000"))
+    .addHelpText("after", `${MINE_NOTES}${examples("mobilecoin devnet mine 1000")}`)
     .action(async (count: number, _options: SharedOptions, command: Command) => {
       const { dataDir, json } = optionsOf(command);
       const { interruptible } = await import("../../../core/interruptible.ts");
@@ -124,8 +147,11 @@ export function addDevnetControlCommands(devnet: Command, context: CommandContex
   const addSnapshotCommand = (verb: "snapshot" | "revert", description: string, done: string): void => {
     addJsonOption(addDataDirOption(devnet.command(verb)))
       .description(description)
-      .argument("[name]", "name of the snapshot", DEFAULT_SNAPSHOT_NAME)
-      .addHelpText("after", examples(`mobilecoin devnet ${verb} "before checkout"`))
+      .argument("[name]", "name of the snapshot, up to 200 characters", DEFAULT_SNAPSHOT_NAME)
+      .addHelpText(
+        "after",
+        `${SNAPSHOT_NOTES[verb]}${examples(`mobilecoin devnet ${verb} "before checkout"`)}`,
+      )
       .action(async (name: string, _options: SharedOptions, command: Command) => {
         const { dataDir, json } = optionsOf(command);
         const { interruptible } = await import("../../../core/interruptible.ts");

@@ -12,6 +12,8 @@ const SEARCH_LIMIT = 10_000n;
 /**
  * Finds an untracked subaddress from an output's memo, because invoices and change skip the gap limit. Any sender can write
  * any memo, so an index counts only if it derives the output's spend public key.
+ *
+ * A wallet over Fog without a gap limit does not track such a subaddress, because Fog would see the additional query.
  */
 export class SubaddressFinder {
   readonly #view: ViewAccountKey;

@@ -51,6 +51,9 @@ import {
  * Tracking a new subaddress also finds earlier payments to it, so the result does not depend on when tracking started.
  * For a view-only account, outputs are `unverified` until a signer supplies their key images. With the spend key,
  * an earlier payment is `unverified` only while its source has yet to check whether it was spent.
+ *
+ * A state to which you apply blocks yourself keeps its whole log of key images in memory. If you restore it from a wallet's
+ * saved state, call `completeKeyImageLog`, or earlier payments to a newly tracked subaddress can stay `unverified`.
  */
 export class WalletState extends OwnedOutputs {
   /** The account's keys, including the spend key. Undefined for a view-only account. */

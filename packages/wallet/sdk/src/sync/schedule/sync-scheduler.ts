@@ -1,6 +1,21 @@
 /**
  * The schedule depends only on time, block counts, failed syncs and the app's visibility and subaddresses. It never sees
  * outputs, receipts or signer errors, so it cannot show Fog who expects or has received a payment.
+ *
+ * A held request is one to which Fog responds when it has a new block. It occupies a connection, so only one wallet per
+ * browser origin or React Native app sends any. Other wallets poll, as do insecure pages and custom transports.
+ *
+ * | Situation | The wallet syncs |
+ * |---|---|
+ * | The response has the new blocks' contents (at most eight blocks and 16 KiB) | Immediately, by scanning them without a query |
+ * | The response only announces a block | At most once a second on average, or every five seconds for a minute after a failure or a false announcement |
+ * | A request is held, and no block arrives | Every five minutes |
+ * | No request is held, one service lags, or the last sync failed | Every five seconds |
+ * | The app is hidden | Once a minute, and immediately when it returns |
+ * | A payment is pending | Also at the pace of `TrackingPace`, even while the app is hidden |
+ *
+ * An explicit `sync()` always queries Fog. A scan can find outputs that Fog view never reports, such as a payment without a
+ * Fog hint, so two devices can show different balances until the other one runs `recover`.
  */
 import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
