@@ -1,6 +1,7 @@
 #!/bin/sh
 # Obtains a certificate for DOMAIN from Let's Encrypt, and makes Certbot copy it to /etc/mobilecoin/tls after each renewal.
 # Run it as root, once HAProxy forwards the challenges to ADDRESS. See docs/operators/fog-go-live.md.
+# With two DNS records, a request can fail while one machine is down. Certbot repeats a failed renewal automatically.
 set -eu
 install="install -o mobilecoin -m 600 -t /etc/mobilecoin/tls /etc/letsencrypt/live/${DOMAIN:?}/*.pem"
 log=/var/log/letsencrypt/letsencrypt.log

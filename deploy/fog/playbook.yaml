@@ -1,17 +1,32 @@
 # Takes a Fog live on two Debian 12 machines, keeps them up to date, and recovers from their loss. See docs/operators/fog-go-live.md.
 #
-#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_create=true      creates a Fog
-#   ansible-playbook -i inventory.yaml playbook.yaml                         applies changes, or joins a blank machine
-#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_continue_on=second -e fog_old_machines_are_off=true
-#                                                                            continues on that machine, without the other
-#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_rebuild=true -e fog_old_machines_are_off=true
-#                                                                            restores the database on a blank machine
-#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_move_database=true
-#                                                                            moves the built-in database to fog_database_url
-#   ansible-playbook -i inventory.yaml playbook.yaml -e fog_switch_enclaves=true
-#                                                                            switches to the new enclaves that an ordinary run has prepared
+#   ansible-playbook -i inventory.yaml playbook.yaml
 #
-# Any run can be interrupted and repeated. With --check, it only checks the preconditions.
+# An ordinary run applies changes, or joins a blank machine. It restarts a working host only while the other can take over, and
+# restarts a broken one immediately. Any run can be interrupted and repeated. With --check, it only checks the preconditions.
+# These variables select another procedure. Their comments are also the entries of docs/reference/fog-settings.md.
+#
+# Creates a new Fog on two blank machines. The run stops if a machine or the backup storage shows that a Fog exists.
+#   -e fog_create=true
+#
+# Continues on the named machine, `first` or `second`, while the other is down. If the lost machine had the built-in database,
+# the run restores it here. With an external database, run the playbook without this variable once both machines are up.
+#   -e fog_continue_on=second
+#
+# Restores the hosts and the built-in database from the backup storage, on blank machines with the lost ones' private addresses.
+#   -e fog_rebuild=true
+#
+# Confirms that each lost machine is off and cannot restart. A run needs it to restore the built-in database, because two copies
+# would diverge and damage their archive.
+#   -e fog_old_machines_are_off=true
+#
+# Moves the built-in database to `fog_database_url`. The run locks the hosts out of the old database, copies it, and compares a
+# checksum of every table. If that fails, the hosts continue on the old database. Otherwise, the run removes that database's
+# services and backup jobs, and restarts both hosts.
+#   -e fog_move_database=true
+#
+# Switches to a release's new enclaves. First prepare them with an ordinary run, and publish the `wallets.json` that it downloads.
+#   -e fog_switch_enclaves=true
 - name: Choose the machines
   hosts: all
   gather_facts: false

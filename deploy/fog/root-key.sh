@@ -1,6 +1,6 @@
 #!/bin/sh
 # Moves a Fog's root key offline, together with the enclave signing key if this machine has it. Run it as root.
-# It is for machines that the playbook does not manage. See docs/operators/fog-go-live.md.
+# It is for machines that the playbook does not manage. See deploy/fog/README.md.
 #
 #   sh root-key.sh copy DRIVE   Copies the keys, the root certificate and the token to a mounted drive, and unmounts it.
 #   sh root-key.sh delete       Deletes this machine's keys, but only if they have been copied to two different drives.

@@ -1,5 +1,5 @@
 # Patroni's dynamic settings for a Fog recovery database with three or more members, any one of which may be down.
-# See docs/operators/postgresql.md.
+# If a second member dies, writes wait until one returns. See docs/operators/postgresql.md.
 # Do not use the value quorum. Patroni 3, which Debian 12 has, reads it as false.
 synchronous_mode: true
 synchronous_node_count: 1

@@ -1,7 +1,5 @@
-/** Updates the tables of the Fog sizing page and its model. */
+/** Updates the table of the Fog sizing page. */
 import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { buildSizingPages } from "./fog-sizing/page.ts";
+import { buildSizingPage, SIZING_PAGE } from "./fog-sizing/page.ts";
 
-const root = join(import.meta.dirname, "../..");
-for (const [page, text] of buildSizingPages(root)) writeFileSync(join(root, page), text);
+writeFileSync(SIZING_PAGE, buildSizingPage());

@@ -101,6 +101,6 @@ test("the 21st invocation adds half a call and 45 keys to the mean sync", () => 
   expect(averageWithCold(LATER_IDLE_SYNC).view).toEqual({ connections: 0.5, calls: 3.5, keys: 130 });
 });
 
-test("the largest key image partition has no stripes, as the page states", () => {
+test("the largest key image partition has no stripes", () => {
   expect(countStripes({ ...KEY_IMAGE_ENTRY, capacity: 45e6 }, 1)).toBe(1);
 });

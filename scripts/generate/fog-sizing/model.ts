@@ -1,4 +1,12 @@
-/** Computes a Fog deployment's resources from unit costs and from the servers' own memory layouts. */
+/**
+ * Computes the resources of separate view and ledger servers from unit costs and from the servers' own memory layouts.
+ *
+ * A server handles connections and calls in one host thread and one enclave thread, which together need one core besides
+ * those of its partitions. Partitions do not divide this serial work, so it usually determines the number of servers, each of
+ * which holds a copy of the map. A partitioned map pads each batch, and more load makes batches larger and padding smaller.
+ *
+ * The larger measured view map has two stripes, so the lookup times are probably too high. The load times assume one partition.
+ */
 import { MAX_OUTPUT_CAPACITY, planOutputManifest } from "@mobilecoin-ts/fog-ledger/internal";
 import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { countStripes } from "@mobilecoin-ts/oblivious/internal";
@@ -29,7 +37,7 @@ export interface Deployment {
 }
 
 /** The servers of one service. Cores are totals, and sizes and load times are per server. */
-export interface ServiceSizing {
+interface ServiceSizing {
   readonly servers: number;
   readonly stripes: number;
   readonly serialMicros: number;
@@ -43,7 +51,7 @@ export interface ServiceSizing {
 }
 
 /** The cost of oblivious outputs on one ledger server. `enclaveBytes` includes the key image map. */
-export type OutputSizing = Readonly<
+type OutputSizing = Readonly<
   Record<"memoryBytes" | "enclaveBytes" | "loadSeconds" | "paymentMillis", number>
 >;
 
@@ -67,7 +75,7 @@ export function sizeDeployment(costs: UnitCosts, deployment: Deployment, sync: S
   };
 }
 
-export function computeDownloadBytes({ downloadBytes }: UnitCosts, { view, ledger }: Sync): number {
+function computeDownloadBytes({ downloadBytes }: UnitCosts, { view, ledger }: Sync): number {
   return (
     (view.connections + ledger.connections) * downloadBytes.connection +
     view.keys * downloadBytes.searchKey +
@@ -76,11 +84,11 @@ export function computeDownloadBytes({ downloadBytes }: UnitCosts, { view, ledge
 }
 
 /** Returns the time of a lookup relative to one stripe. Each stripe is another tree to access, so it adds equally much. */
-export function computeStripeFactor({ eightStripeFactor }: UnitCosts, stripes: number): number {
+function computeStripeFactor({ eightStripeFactor }: UnitCosts, stripes: number): number {
   return 1 + ((eightStripeFactor - 1) * (stripes - 1)) / 7;
 }
 
-export function sum(values: readonly number[]): number {
+function sum(values: readonly number[]): number {
   return values.reduce((total, value) => total + value, 0);
 }
 

@@ -1,31 +1,32 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { MAX_OUTPUT_CAPACITY } from "@mobilecoin-ts/fog-ledger/internal";
 import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { expect, test } from "vitest";
+import { findUnstripedCapacity } from "../../../packages/fog/shards/src/server/stripe-advice.ts";
 import { RECORD_ENTRY } from "../../../packages/fog/view/src/server/view-server.ts";
-import { buildSizingPages, replaceTable } from "./page.ts";
+import { buildSizingPage, replaceTable, SIZING_PAGE } from "./page.ts";
 
-const root = join(import.meta.dirname, "../../..");
-const read = (page: string) => readFileSync(join(root, page), "utf8");
+const page = readFileSync(SIZING_PAGE, "utf8");
 
-test("the Fog sizing tables are current", () => {
-  for (const [page, text] of buildSizingPages(root))
-    expect(read(page), `${page} is out of date; run: npm run generate`).toBe(text);
+test("the Fog sizing table is current", () => {
+  expect(page, "the page is out of date; run: npm run generate").toBe(buildSizingPage());
 });
 
 test("the page states the largest partition that the map accepts", () => {
-  const capacity =
-    1e6 * Number(/at most about (\d+) million/.exec(read("docs/operators/fog-configuration.md"))?.[1]);
+  const capacity = 1e6 * Number(/at most about (\d+) million/.exec(page)?.[1]);
   expect(listMapMemories({ ...RECORD_ENTRY, capacity })).not.toEqual([]);
   expect(() => listMapMemories({ ...RECORD_ENTRY, capacity: capacity + 1e6 })).toThrow("not enough memory");
 });
 
-test("only the table with the same first header cell is replaced", () => {
-  expect(replaceTable("Text\n\n| A, B |\n\n| A | x |\n|---|---|\n| 1 | 2 |\n", [["A"], ["3"]])).toBe(
-    "Text\n\n| A, B |\n\n| A |\n|---|\n| 3 |\n",
-  );
+test("the page states the largest output map, and the largest partition without stripes", () => {
+  expect(page).toContain(`at most ${MAX_OUTPUT_CAPACITY / 1e6} million outputs`);
+  expect(page).toContain(`more than ${findUnstripedCapacity(RECORD_ENTRY, 1) / 1e6} million records`);
 });
 
-test.each(["Text\n", "| A |\n\n| A |\n"])("the page %j is rejected", (page) => {
-  expect(() => replaceTable(page, [["A"]])).toThrow("expected exactly one table");
+test("only the table is replaced", () => {
+  expect(replaceTable("A | B\n\n| A |\n|---|\n| 1 |\n\nText\n", "| 3 |")).toBe("A | B\n\n| 3 |\n\nText\n");
+});
+
+test.each(["Text\n", "| A |\n\n| A |\n"])("the page %j is rejected", (text) => {
+  expect(() => replaceTable(text, "| A |")).toThrow("expected exactly one table");
 });

@@ -1,26 +1,33 @@
-/** The workloads and deployments that docs/operators/fog-configuration.md shows. */
+/**
+ * The workloads and deployments that docs/operators/fog-sizing.md shows. A phone's user has received ten outputs. Its counts
+ * come from the source of the official Android and iOS SDKs, and each is that of the more expensive one. A capacity is 1.25
+ * times the outputs, because `FogStoreIsNearlyFull` fires at 80%.
+ */
 import { MAX_PARTITIONS } from "@mobilecoin-ts/fog-shards";
 import { findUnstripedPartitions } from "../../../packages/fog/shards/src/server/stripe-advice.ts";
 import { RECORD_ENTRY } from "../../../packages/fog/view/src/server/view-server.ts";
 import { POLL_INTERVAL_MS } from "../../../packages/wallet/sdk/src/sync/schedule/app-activity.ts";
 import type { Deployment, Sync } from "./model.ts";
 
-export const COLD_SYNC: Sync = {
+/** A sync after an app launch. */
+const COLD_SYNC: Sync = {
   view: { connections: 1, calls: 4, keys: 130 },
   ledger: { connections: 1, calls: 1, keys: 10 },
 };
 
+/** A sync in an open session, with up to 20 invocations. */
 export const IDLE_SYNC: Sync = {
   view: { connections: 0, calls: 2, keys: 40 },
   ledger: { connections: 0, calls: 1, keys: 10 },
 };
 
-/** An idle sync with 21 or more invocations. */
+/** An idle sync with 21 to 65 invocations, which needs another view call. */
 export const LATER_IDLE_SYNC: Sync = { ...IDLE_SYNC, view: { connections: 0, calls: 3, keys: 130 } };
 
 /**
  * Returns the requests of this project's wallet while it is visible for a minute, on a chain with a block before every
- * sync. Each sync is followed by a held request to each service.
+ * sync. Each sync is followed by a held request to each service. A hidden tab syncs once a minute, so twelve count as one
+ * visible wallet. This models separate servers: a host of `fog run` sends small blocks to wallets, which then query far less.
  */
 export function countWalletMinute(): Sync {
   const syncs = 1 + 60_000 / POLL_INTERVAL_MS;
@@ -41,7 +48,7 @@ export function averageWithCold(idle: Sync): Sync {
 }
 
 /** Returns the smallest partition count at which a view map has no stripes. @throws Error if there is none. */
-export function requireUnstripedPartitions(capacity: number): number {
+function requireUnstripedPartitions(capacity: number): number {
   const partitions = findUnstripedPartitions({ ...RECORD_ENTRY, capacity }, MAX_PARTITIONS);
   if (partitions === undefined)
     throw new Error(`no partition count avoids stripes at a capacity of ${capacity}`);

@@ -1,4 +1,17 @@
-/** The measurements behind docs/operators/fog-configuration.md. After changing one, run `npm run generate -- fog-sizing`. */
+/**
+ * The measurements behind docs/operators/fog-sizing.md. After changing one, run `npm run generate -- fog-sizing`.
+ *
+ * They come from `npm run bench -- fog --only NAME` on Node.js 24 and two cores (AMD EPYC), with simulated enclaves. SGX
+ * has not been measured, and paging on a CPU with too little enclave memory would be much slower.
+ *
+ * - `calls.` measures connections and calls, with 20 concurrent clients, without TLS and without keys.
+ * - `throughput.partitions` measures a search key inside a running server. A key image counts as a search key, which is an
+ *   upper bound.
+ * - `startup.` measures servers with one partition and a full map, from the start of the process until the health check
+ *   passes. One client then sends queries of 100 keys in sequence.
+ *
+ * The download sizes are those of the encoded messages, and the overheads are allowances based on the measured servers.
+ */
 
 /** A result for full maps of 1 million and of 10 million entries. */
 export type BySize<Result> = readonly [oneMillion: Result, tenMillion: Result];

@@ -8,9 +8,7 @@ const DEPLOY = join(import.meta.dirname, "../../../deploy/fog");
 const PAGE = new URL("../../../docs/operators/fog-go-live.md", import.meta.url);
 
 test("the steps of Go live are numbered through all of its sections", () => {
-  // The last section describes other load balancers, which are not part of the procedure.
-  const [procedure = ""] = readFileSync(PAGE, "utf8").split("\n## Load balancing\n");
-  const numbers = procedure.match(/^\d+(?=\. )/gm) ?? [];
+  const numbers = readFileSync(PAGE, "utf8").match(/^\d+(?=\. )/gm) ?? [];
   expect(numbers.map(Number)).toEqual(Array.from(numbers, (_, index) => index + 1));
 });
 

@@ -176,7 +176,8 @@ describe.runIf(process.platform === "linux")("sign-enclaves.sh", () => {
 
     const needed = planner.listNeeds(allocation).find(({ kind }) => kind === "enclave memory")?.needed ?? 0;
     const amount = `${Math.ceil(needed / 1e9)} GB`;
-    expect(readProjectFile("docs/operators/fog-configuration.md")).toContain(`${amount} of enclave memory`);
+    for (const page of ["fog-sizing.md", "fog-go-live.md"])
+      expect(readProjectFile(`docs/operators/${page}`)).toContain(`${amount} of enclave memory`);
     expect(variables.fog_enclave_memory_bytes).toBe(needed);
   });
 });

@@ -18,7 +18,7 @@ export function requireOutputCapacity(stated: OutputCapacity | undefined): numbe
     "Fog ledger needs --oblivious-outputs, which decides whether its host sees ring members",
     {
       advice:
-        "to hide them, pass a capacity above the ledger's output count, at about 700 bytes of memory each (see docs/operators/fog-configuration.md#oblivious-outputs); to let the host see them, pass --oblivious-outputs off",
+        "to hide them, pass a capacity above the ledger's output count, at about 700 bytes of memory each (see docs/operators/fog-sizing.md#oblivious-outputs); to let the host see them, pass --oblivious-outputs off",
       exitCode: 2,
     },
   );

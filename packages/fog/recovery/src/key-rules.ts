@@ -2,6 +2,10 @@
  * Every change to an ingress key is decided here, from the stored facts and the request (ADR 0022). A key's start block
  * never changes, its expiry never shrinks, and a lost key stays lost. Every block in which senders may have used a key
  * is therefore either scanned or reported as missed.
+ *
+ * A lost key's missed range starts at its first unscanned block, and ends at the later of its recorded expiry and the
+ * network's height plus the expiry window. A finished key has none. A range omits the blocks of existing ranges, because
+ * the iOS SDK counts a payment once for each range that contains it.
  */
 
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";

@@ -3,6 +3,10 @@
  *
  * Being visible does not make a write safe, even with synchronous replication: a commit also becomes visible if its
  * wait is canceled or the primary restarts. Only the standbys' positions in the write-ahead log (WAL) are evidence.
+ *
+ * A stopped archiver's slot looks like a standby's, so it is awaited too. So is a new standby's slot, from the end of its
+ * copy until it has caught up. The primary does not know about cascaded standbys, disconnected asynchronous standbys
+ * without a slot, or copies made by log shipping or storage replication.
  */
 import { boolOf, i64Of, isNull, type Queries, type Row, textOf } from "./sql.ts";
 

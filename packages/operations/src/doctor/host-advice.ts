@@ -4,7 +4,7 @@ import type { AdviceCode } from "../health/advice.ts";
 import type { CodedFinding } from "./findings.ts";
 
 export const RESIZE_MAPS =
-  "fog run enlarges a map automatically if it fits, so add memory or sign a larger manifest, and restart one host at a time; see docs/operators/fog-configuration.md";
+  "fog run enlarges a map automatically if it fits, so add memory or sign a larger manifest, and restart one host at a time; see docs/operators/fog-sizing.md";
 export const VISIBLE_RINGS =
   "the ledger manifest has no oblivious outputs, so this host sees the ring members that wallets request";
 

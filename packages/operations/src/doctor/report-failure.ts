@@ -123,7 +123,7 @@ function reportServiceFailure(check: ServerCheck, uri: ServiceUri, error: unknow
       `the server rejected a request: ${rawMessage}`,
       isSilent
         ? BLOCKED_ADVICE
-        : "if it is behind a load balancer, enable sticky sessions as described in docs/operators/fog-go-live.md#load-balancing",
+        : "if it is behind a load balancer, enable sticky sessions as described in docs/operators/fog-load-balancing.md",
     );
   } else {
     findings.problem(

@@ -1,6 +1,10 @@
 /**
  * Decides when a backup replaces the active server. It counts only time during which the backup itself kept writing to
  * the database, because an outage or a freeze of the backup says nothing about the holder.
+ *
+ * With the default timeout, a backup waits 0 to 3 seconds after a clean stop, 15 to 18 seconds for a silent holder, and 20
+ * seconds for a stalled one. Each takeover adds an invocation, so the third within a day waits 15 seconds longer, the
+ * fourth 45 and the fifth 105, up to 30 minutes. A takeover after a clean stop is never delayed.
  */
 import type { LeaseRecord } from "@mobilecoin-ts/recovery/internal";
 

@@ -37,7 +37,8 @@ export class PostgresServer {
   }
 
   /**
-   * Opens a session on the first suitable host.
+   * Opens a session on the first suitable host. Unlike libpq, it also skips a host that closes the connection during the
+   * login, has no free connections, or reports a PgBouncer error.
    *
    * @throws PostgresError `CannotConnect`; `Rejected`, in which case the remaining hosts are not tried, as in libpq.
    * ServiceError `Proxy`

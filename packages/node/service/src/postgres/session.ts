@@ -1,3 +1,15 @@
+/**
+ * Statements have no time limit. If one is silent for 2 seconds, a second connection looks for it in `pg_stat_activity`, and
+ * repeats that while the statement is running or waiting. Otherwise, the connection ends after about:
+ *
+ * - 3 seconds if the server lacks the statement or cannot deliver the response, or if PgBouncer cannot reach PostgreSQL;
+ * - 9 seconds if the host does not respond;
+ * - 60 seconds if no connection is free, or `pg_stat_activity` hides the statement. Behind PgBouncer, a frozen server
+ *   looks like this too.
+ *
+ * A broken idle connection, or the transaction of a client that has vanished, ends after about 15 seconds. A session uses
+ * no session state and no named prepared statements, so it works in PgBouncer's session and transaction modes.
+ */
 import { randomBytes } from "node:crypto";
 import { Socket } from "node:net";
 import { pause, reasonOf, systemClock, TaskQueue } from "@mobilecoin-ts/runtime";

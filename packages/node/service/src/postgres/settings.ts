@@ -1,4 +1,10 @@
-/** Applies libpq's environment variables and defaults to a connection string (PostgreSQL manual, "Parameter Key Words"). */
+/**
+ * Applies libpq's environment variables and defaults to a connection string (PostgreSQL manual, "Parameter Key Words").
+ *
+ * Unlike in libpq, `keepalives_idle` and `connect_timeout` default to 5 seconds, and TLS files must be in PEM format.
+ * GSSAPI, service files and abstract Unix sockets are not supported. `sslrootcert=system` trusts the CAs of the operating
+ * system, Node.js and `NODE_EXTRA_CA_CERTS`.
+ */
 import { existsSync } from "node:fs";
 import { isIP, isIPv6 } from "node:net";
 import { homedir, userInfo } from "node:os";
@@ -120,7 +126,7 @@ class Parameters {
       const isSafe = unknown === undefined || Object.hasOwn(UNSUPPORTED, unknown);
       const name = isSafe ? `"${unsupported}"` : "one of the parameters";
       throw invalidUrl(
-        `${name} is not supported; see docs/operators/postgresql.md for the supported parameters`,
+        `${name} is not supported; the supported parameters are ${Object.keys(VARIABLES).join(", ")}`,
       );
     }
   }

@@ -10,6 +10,7 @@ import {
   text,
   withDefault,
 } from "@mobilecoin-ts/documents";
+import { SETTING_DESCRIPTIONS } from "./setting-descriptions.ts";
 
 type Optional<Name extends string, T = string> = { readonly [Key in Name]?: T | undefined };
 type EnclaveConfig = Optional<
@@ -56,18 +57,10 @@ const FIELDS = { ...HOST_FIELDS, ...ENCLAVE_FIELDS };
 
 export const SETTINGS = Object.keys(FIELDS).filter((name): name is Setting => name in FIELDS);
 
-const COMMENTS: Optional<Setting> = {
-  network: "mainnet, testnet, or a network description file.",
-  url: "The public URL. It is part of your users' addresses, so never change it.",
-  database: "The PostgreSQL database that all hosts share.",
-  listen: "The public port. It serves plain text unless tls_certificate and tls_key are set.",
-  admin: "Metrics and health checks. Anyone who can reach this port can read them, so keep it private.",
-  peerAddress: "The private address at which other hosts reach this one. It also identifies this host.",
-  tlsCertificate: "The public port's PEM files, which are reloaded when they change.",
-  archives: "The block archives, which replace those in the network's description.",
-  corsOrigins: "The web origins that may call the public port.",
-  clientSecretFile: "Wallets need a token that is derived from one of the secrets in this file.",
-};
+/** Returns a setting's key in fog.toml, and whether it belongs to the `[enclaves]` table. */
+export function locateSetting(setting: Setting): { readonly key: string; readonly isInEnclaves: boolean } {
+  return { key: FIELDS[setting][0], isInEnclaves: setting in ENCLAVE_FIELDS };
+}
 
 const schema = mapped(
   struct<HostConfig & { readonly enclaves: EnclaveConfig | undefined }>({
@@ -111,12 +104,17 @@ export function formatConfig(config: SiteConfig): string {
   const formatTable = (fields: object) =>
     SETTINGS.filter((setting) => setting in fields && config[setting] !== undefined)
       .map((setting) => {
-        const comment = setting in COMMENTS ? `\n# ${COMMENTS[setting]}\n` : "";
-        return `${comment}${FIELDS[setting][0]} = ${JSON.stringify(config[setting])}\n`;
+        const comment = formatComment(SETTING_DESCRIPTIONS[setting].text);
+        return `\n${comment}${FIELDS[setting][0]} = ${JSON.stringify(config[setting])}\n`;
       })
       .join("");
   const enclaves = formatTable(ENCLAVE_FIELDS);
   return `# One Fog host. Restart fog run after a change. Paths are relative to this directory.
-# All keys are described in docs/operators/fog-configuration.md.
+# All keys are described in docs/reference/fog-settings.md.
 ${formatTable(HOST_FIELDS)}${enclaves && `\n[enclaves]\n${enclaves}`}`;
+}
+
+/** Returns a comment with one line for each sentence. */
+function formatComment(description: string): string {
+  return `# ${description.replaceAll(". ", ".\n# ")}\n`;
 }

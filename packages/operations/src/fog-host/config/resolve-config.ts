@@ -179,7 +179,7 @@ function resolveEnclave(
     const reason = enclaveMode === "gramine" ? "because this network needs SGX" : "for gramine-direct";
     throw new SettingError(
       setting,
-      `is required ${reason}; create the three manifests with mobilecoin enclave manifest (see docs/operators/fog-configuration.md)`,
+      `is required ${reason}; create the three manifests with mobilecoin enclave manifest (see docs/operators/sgx.md)`,
     );
   };
 

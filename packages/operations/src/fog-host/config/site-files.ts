@@ -1,12 +1,18 @@
 import { join } from "node:path";
 
-/** Returns the paths in a Fog host's directory (docs/stored-data.md). */
+/**
+ * Returns the paths in a Fog host's directory. `fog join` copies the configuration, the descriptions, the identity, the
+ * token secrets and all certificates and their keys except the root key. Running enclaves exchange the ingress keys.
+ */
 export function listSiteFiles(directory: string) {
   const within = (...names: string[]) => join(directory, ...names);
   return {
     directory,
     config: within("fog.toml"),
-    /** The description that wallets need. */
+    /**
+     * The description that wallets need. `prepare-upgrade` adds a release's enclaves, and `run` removes earlier ones once no
+     * host or key needs them. Each change gets a later `as_of` date, even on the same day.
+     */
     wallets: within("wallets.json"),
     /** The description of a network that has no preset. */
     network: within("network.json"),
@@ -16,14 +22,19 @@ export function listSiteFiles(directory: string) {
     identity: within("identity.json"),
     /** Exists while `init` is creating a new directory. */
     unfinishedInit: within("unfinished-init"),
+    /** The secrets from which wallets' tokens are derived. */
     clientSecret: within("client-secret"),
+    /** The secret with which hosts join and authenticate each other. */
     token: within("token"),
+    /** The authority that users' addresses endorse. A new one has a P-256 key, and is valid for 20 years. */
     rootCertificate: within("certificates", "root.pem"),
     rootKey: within("certificates", "root.key"),
+    /** The certificate of the key that signs reports and block contents. It is valid for one year. */
     reportChain: within("certificates", "report-chain.pem"),
     reportKey: within("certificates", "report.key"),
     /** The development authority of simulated enclaves. */
     attestation: within("certificates", "attestation"),
+    /** The directory of the sealed ingress keys. */
     keys: within("keys"),
     firstStart: within("keys", "first-start"),
     seal: within("keys", "seal"),
@@ -31,6 +42,7 @@ export function listSiteFiles(directory: string) {
     sealRoot: within("keys", "seal", "seal-root"),
     ledger: within("data", "ledger"),
     watcher: within("data", "watcher"),
+    /** The embedded database of a trial, which is its only copy. The rest of `data` can be downloaded again. */
     database: within("data", "database"),
     control: within("data", "control.json"),
   } as const;

@@ -1,6 +1,8 @@
 /**
  * Sizes each map for its contents. View and ledger get the same headroom, so neither takes the memory into which the other
- * must grow. Ingest gets its memory first, so another part's size never stops it.
+ * must grow. Ingest gets its memory first, so another part's size never stops it: an existing host whose other maps do not
+ * fit still scans, although it cannot serve wallets, whereas a new host exits. The output map is never dropped to make
+ * room, because the host would then see ring members.
  */
 import { MAX_OUTPUT_CAPACITY } from "@mobilecoin-ts/fog-ledger/internal";
 import { formatBytes, formatCount } from "./format-size.ts";
@@ -169,7 +171,7 @@ export class CapacityPlanner {
     return {
       message: `Fog ${part} does not fit: for ${formatCount(this.#contents.ledger)} outputs and a key rotation, Fog needs ${this.describeMemory(needed)}`,
       advice:
-        "add memory, or raise the memory limit of the container or systemd unit; see docs/operators/fog-configuration.md#memory",
+        "add memory, or raise the memory limit of the container or systemd unit; see docs/operators/fog-sizing.md#memory",
     };
   }
 

@@ -16,7 +16,11 @@ Fog lets phone wallets find their payments without downloading the ledger. This 
 (fog.toml), the certificates, and the description that wallets need (wallets.json). It never overwrites a key.
 
 For a trial, start mobilecoin devnet --no-fog in the same directory, and run the first example. The main and test
-networks need PostgreSQL, SGX hardware and three signed manifests (see docs/operators/fog-go-live.md).`;
+networks need PostgreSQL, SGX hardware and three signed manifests (see docs/operators/fog-go-live.md).
+
+The command checks the settings as fog run does, including the TLS files and the manifests, so repeat it to check an
+edited fog.toml. Only fog run can check the ports, the archives and the memory. If the network gets a new validator or
+consensus enclave, repeat it on every host with the new description. It then updates network.json and wallets.json.`;
 
 const JOIN_HELP = `
 The new host copies its configuration and certificates from the database, and options override the copied settings.
@@ -30,7 +34,10 @@ run fog rotate (see Upgrade in docs/operators/fog-maintenance.md).`;
 
 const RENEW_HELP = `
 Senders check the report certificate before they pay your users. It is valid for one year, and is not the TLS
-certificate. Renew it on one running host; the other hosts adopt it, and none needs a restart.`;
+certificate. Renew it on one running host; the other hosts adopt it, and none needs a restart.
+
+The report key stays the same. To keep the root key off the server, run this command on an offline copy of the
+directory, which needs only certificates/, and copy certificates/report-chain.pem back.`;
 
 export function addInitCommand(fog: Command, { terminal }: CommandContext): void {
   const init = fog
@@ -58,7 +65,7 @@ export function addInitCommand(fog: Command, { terminal }: CommandContext): void
     .option("--report-key <file>", "Ed25519 private key of --report-chain")
     .option(
       "--new",
-      "confirm that no Fog at this URL has used the authority, so that no payments need to be restored",
+      "confirm that no Fog at this URL has used the authority, so that no payments need to be restored; without it, Fog creates no ingress key until you run fog restore",
     )
     .optionsGroup("Access:")
     .option("--cors-origins <origins...>", "web origins that may call the public port (default: all)")

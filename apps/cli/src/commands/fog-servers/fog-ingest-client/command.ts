@@ -38,6 +38,13 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
     .addOption(retryOption("-r, --retry-seconds <s>"))
     .addHelpText(
       "after",
+      `
+A server that starts without a state file creates an unpublished key, which you can discard. activate publishes it,
+but cannot detect every lag of the ledger, so wait for the first sync. If a failed activation has left the key in the
+database, activate it again, because reporting it as lost makes wallets scan the missed blocks.`,
+    )
+    .addHelpText(
+      "after",
       examples(
         "mobilecoin fog-ingest-client --uri insecure-fog-ingest://localhost:3226/ get-status",
         "MC_URI=insecure-fog-ingest://localhost:3226/ mobilecoin fog-ingest-client activate",

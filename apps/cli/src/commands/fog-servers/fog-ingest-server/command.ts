@@ -37,6 +37,18 @@ interface IngestServerOptions extends BlockSourceOptions, DatabaseOptions, Encla
   readonly log: string;
 }
 
+const HELP = `
+The servers of a cluster share one ingress key. One is active and scans blocks. The others are idle backups, which add
+no throughput. An active server resumes after a restart unless a backup has taken over. Without --automatic-failover,
+it first waits until it can use the database and all peers confirm that they are idle.
+
+For --automatic-failover, give all servers the same database role, with SELECT, INSERT and UPDATE on Fog's tables. To
+turn it on in a running cluster, restart the backups with it, and then the active server.
+
+A larger --pubkey-expiry-window lets a payment stay pending longer, but slows rotations, and makes wallets scan more
+blocks if a key is lost. Wallets normally allow 50 blocks for a payment, so use 50 to 100 in production. The flag applies
+only without a state file. To change the stored value, run fog-ingest-client set-pubkey-expiry-window on every server.`;
+
 /**
  * Adds `mobilecoin fog-ingest-server`. Its option and variable names match the reference implementation (06 section
  * 2.7.1).
@@ -149,6 +161,7 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
     )
     .addOption(logOption());
   addEnclaveOptions(addDatabaseOptions(command))
+    .addHelpText("after", HELP)
     .addHelpText(
       "after",
       examples(

@@ -16,6 +16,17 @@ interface OverseerOptions extends DatabaseOptions {
   readonly log: string;
 }
 
+const HELP = `
+Prefer fog-ingest-server --automatic-failover. The overseer does nothing while any server is unreachable, because that
+server might still be scanning or hold the key's only copy.
+
+Run exactly one overseer for a cluster. It stores nothing, and starts disabled after every restart. Control it with
+POST /enable, POST /disable and GET /status. The overseer and both POST routes need the token in $MC_ADMIN_TOKEN.
+
+It checks the cluster every 5 seconds. If no server is active, it activates one that holds the current key. If none
+holds it, it reports the key as lost and activates a new one. It disables itself instead if several keys have unscanned
+blocks, or if it has never seen the key, which a second cluster may be using.`;
+
 /**
  * Adds `mobilecoin fog-overseer`, which ensures that one of a cluster's ingest servers is always active (06 section
  * 2.12).
@@ -49,6 +60,7 @@ export function addFogOverseerCommand(program: Command, { terminal }: CommandCon
     )
     .addOption(logOption());
   addDatabaseOptions(command)
+    .addHelpText("after", HELP)
     .addHelpText(
       "after",
       examples(
