@@ -6,6 +6,10 @@
 # Each release gets a directory in PREFIX/lib/mobilecoin/releases, which this script never changes or deletes, because a
 # server may be running from it. The link PREFIX/lib/node_modules/mobilecoin-ts selects the current release, and
 # --no-switch leaves it unchanged. PREFIX defaults to npm's global prefix.
+#
+# The command and the launchers of `mobilecoin install-names` follow that link. To switch to an installed release, or to
+# roll back, run this script with that release's package, which downloads nothing. To free disk space, delete the
+# directories of releases that no server uses.
 set -eu
 umask 022
 unset CDPATH

@@ -27,7 +27,10 @@ interface Unit {
   readonly command: string;
   /** The lines that set the unit's variables. */
   readonly environment: string;
-  /** The state directory, relative to /var/lib. */
+  /**
+   * The state directory, relative to /var/lib. The server can write only there and to a private /tmp. If root created the
+   * directory, systemd gives it to the server's user at the first start.
+   */
   readonly directory: string;
   readonly hasEnclave?: boolean | undefined;
   readonly capabilities?: string;

@@ -11,5 +11,5 @@ mkdirSync(target, { recursive: true });
 for (const name of ["wallet", "explorer"])
   cpSync(join(PAGES_FOLDER, name), join(target, name), { recursive: true });
 process.stdout.write(
-  "Built dist/apps/wallet and dist/apps/explorer. See docs/operators/gateway.md for hosting instructions.\n",
+  "Built dist/apps/wallet and dist/apps/explorer. See docs/operators/static-hosting.md for hosting instructions.\n",
 );

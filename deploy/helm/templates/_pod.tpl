@@ -108,7 +108,10 @@ livenessProbe: { {{ index . 0 }}, periodSeconds: 30, failureThreshold: 5, timeou
 readinessProbe: { {{ index . 1 }}, periodSeconds: 10, failureThreshold: 2, timeoutSeconds: 5 }
 {{- end }}
 
-{{/* The variable that makes a server's admin API available to its admin sidecar. */}}
+{{/*
+The variable that makes a server's admin API available to its admin sidecar. To change the server's log filter, run this command
+in its container: mobilecoin mc-util-grpc-admin-tool --uri insecure-mca://127.0.0.1:8001/ set-rust-log FILTER
+*/}}
 {{- define "mobilecoin.adminEnv" -}}
 - { name: MC_ADMIN_LISTEN_URI, value: "insecure-mca://127.0.0.1:8001/" }
 {{- end }}

@@ -109,10 +109,10 @@ cannot change a field that another tool has set. Both patches therefore only rem
 {{- $class := .root.Values.storageClass | default $oldClass }}
 {{- $oldSize := .claim.spec.resources.requests.storage }}
 {{- if ne $class $oldClass }}
-  {{- fail (printf "the volume %s of %s has storage class %q, but the values specify %q: restore the values, or if no claim is bound yet, correct the class as docs/operators/kubernetes.md#correct-the-storage-class describes" .claim.metadata.name .owner $oldClass $class) }}
+  {{- fail (printf "the volume %s of %s has storage class %q, but the values specify %q: restore the values, or if no claim is bound yet, correct the class as docs/operators/kubernetes-maintenance.md#correct-the-storage-class describes" .claim.metadata.name .owner $oldClass $class) }}
 {{- end }}
 {{- if ne (include "mobilecoin.mebibytes" .size) (include "mobilecoin.mebibytes" $oldSize) }}
-  {{- fail (printf "the volume %s of %s has size %s, but the values specify %s: restore the values, or resize the disk as docs/operators/kubernetes.md#resize-a-disk describes" .claim.metadata.name .owner $oldSize .size) }}
+  {{- fail (printf "the volume %s of %s has size %s, but the values specify %s: restore the values, or resize the disk as docs/operators/kubernetes-maintenance.md#resize-a-disk describes" .claim.metadata.name .owner $oldSize .size) }}
 {{- end }}
 {{- end }}
 
@@ -130,10 +130,10 @@ cannot change a field that another tool has set. Both patches therefore only rem
   {{- if eq .name "fog-ingest-server" }}
     {{- $enclaves := ternary "sgx" "simulated" (has (dict "name" "MC_ENCLAVE_MODE" "value" "gramine") .env) }}
     {{- if ne $enclaves $values.enclaves }}
-      {{- fail (printf "%s runs %s enclaves, and would lose its ingress key with %s enclaves: list a new cluster instead of it in fog.ingest.clusters, as docs/operators/kubernetes.md#new-enclave describes" $.name $enclaves $values.enclaves) }}
+      {{- fail (printf "%s runs %s enclaves, and would lose its ingress key with %s enclaves: list a new cluster instead of it in fog.ingest.clusters, as docs/operators/kubernetes-upgrade.md#new-enclave describes" $.name $enclaves $values.enclaves) }}
     {{- end }}
     {{- if and (not $.image) (ne .image $values.image) }}
-      {{- fail (printf "%s runs %s, and would lose its ingress key if %s has a different enclave: set the cluster's image in fog.ingest.clusters, as docs/operators/kubernetes.md#fog-ingest describes" $.name .image $values.image) }}
+      {{- fail (printf "%s runs %s, and would lose its ingress key if %s has a different enclave: set the cluster's image in fog.ingest.clusters, as docs/operators/kubernetes-upgrade.md#fog-ingest describes" $.name .image $values.image) }}
     {{- end }}
     {{- $capacity := 0 }}
     {{- range .env }}{{ if eq .name "MC_USER_CAPACITY" }}{{ $capacity = .value }}{{ end }}{{ end }}
@@ -156,7 +156,7 @@ at a time.
   {{- $new := include "mobilecoin.pod" . | fromYaml | include "mobilecoin.listPodSettings" | splitList "\n" }}
   {{- range concat $old $new }}
     {{- if ne (has . $old) (has . $new) }}
-      {{- fail (printf "the change of %s would restart the only copy of %s, and wallets cannot sync until it has reloaded: first raise storeReplicas in a separate upgrade, as docs/operators/kubernetes.md#add-replicas-to-an-installation describes, or pass --set fog.allowStoreDowntime=true" (splitList "=" . | first) $.name) }}
+      {{- fail (printf "the change of %s would restart the only copy of %s, and wallets cannot sync until it has reloaded: first raise storeReplicas in a separate upgrade, as docs/operators/kubernetes-maintenance.md#add-replicas-to-an-installation describes, or pass --set fog.allowStoreDowntime=true" (splitList "=" . | first) $.name) }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -78,9 +78,9 @@ test("the chart uses only existing commands, flags and variables", async ({ skip
   expect([...wrong]).toEqual([]);
 });
 
-test("the sizing page lists the resources that the chart derives", ({ skip }) => {
+test("the reference of the values lists the resources that the chart derives", ({ skip }) => {
   skip(isHelmMissing, "Helm 4 is not installed");
-  const page = readFileSync(join(root, "docs/operators/README.md"), "utf8");
+  const page = readFileSync(join(root, "docs/reference/helm-values.md"), "utf8");
   const [simulated = [], sgx = []] = examples.map((objects) =>
     objects.flatMap((object) => {
       const { spec } = templateOf(object) ?? {};

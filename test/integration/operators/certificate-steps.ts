@@ -12,7 +12,7 @@ export function runCommands(directory: string, commands: string): void {
 
 /** Creates `ca.pem`, and `server.pem` and `server.key` for localhost, as the manual describes. */
 export function createPrivateCa(directory: string, serverDays = 365): void {
-  const { steps } = readProcedure("deployment.md#use-tls-with-a-private-ca");
+  const { steps } = readProcedure("tls.md");
   // The last step verifies the certificate, so it would reject one that expires immediately.
   const selected = serverDays === 0 ? steps.slice(0, -1) : steps;
   const commands = ["set -u", "SERVER_NAME=localhost", ...selected.map((step) => step.commands)].join("\n");

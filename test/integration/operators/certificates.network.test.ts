@@ -31,7 +31,7 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
 
   test.each([
     ["fog-maintenance.md#create-report-certificates", "root.key"],
-    ["deployment.md#use-tls-with-a-private-ca", "ca.key"],
+    ["tls.md", "ca.key"],
   ])("are never replaced by repeating %s, even if %s is offline", (link, offlineKey) => {
     using directory = mkdtempDisposableSync(join(tmpdir(), "certificates-"));
     const { path } = directory;

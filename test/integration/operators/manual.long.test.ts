@@ -328,7 +328,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   });
 
   test("mint a token", async () => {
-    await follow("deployment.md#mint-a-token", {
+    await follow("minting.md", {
       NODE: "insecure-mc://localhost:4711",
       MC_CHAIN_ID: "example",
       TOKEN_ID: "1",

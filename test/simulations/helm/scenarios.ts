@@ -1,4 +1,4 @@
-/** The procedures of docs/operators/kubernetes.md and docs/upgrading.md. */
+/** The procedures of docs/operators/kubernetes.md, docs/operators/kubernetes-upgrade.md and docs/upgrading.md. */
 import { deepEqual, equal, match, notEqual, rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { DEFAULT_FEE_RECIPIENT } from "@mobilecoin-ts/consensus/internal";
@@ -259,7 +259,7 @@ async function pinCluster(site: Installation) {
   };
 }
 
-/** Upgrades single stores to the example's replicas. See docs/operators/kubernetes.md#add-replicas-to-an-installation. */
+/** Upgrades single stores to the example's replicas. See docs/operators/kubernetes-maintenance.md#add-replicas-to-an-installation. */
 async function addReplicas(site: Installation, clusters: readonly object[]): Promise<void> {
   const singleStores = "deployments --selector app=fog-view-store";
   await site.kubectl(`annotate ${singleStores} helm.sh/resource-policy=keep`);

@@ -118,7 +118,7 @@ export function* maintenance(site: Installation): Checks {
 
       const machine = await site.get("pod/node2-0", ".spec.nodeName");
       await expectRestarts(site, ["node2"], async () => {
-        await site.shell(`MACHINE=${machine}\n${findCommands("kubernetes.md", "kubectl drain")}`);
+        await site.shell(`MACHINE=${machine}\n${findCommands("kubernetes-maintenance.md", "kubectl drain")}`);
         const path = `/api/v1/namespaces/${site.namespace}/pods/node3-0/eviction`;
         const eviction = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name: "node3-0" } };
         match(JSON.stringify(await site.plane.call("POST", path, eviction)), /disruption budget/);
@@ -138,7 +138,7 @@ export function* maintenance(site: Installation): Checks {
   yield [
     "an image that does not start is undone, even after a rollback",
     async () => {
-      const commands = findCommands("kubernetes.md", "BAD_IMAGE");
+      const commands = findCommands("kubernetes-upgrade.md", "BAD_IMAGE");
       const undo = () => site.shell(`BAD_IMAGE=${BROKEN_IMAGE}\n${commands}`);
       await site.rollBack(3);
       await upgrade(createValues([]));

@@ -2,6 +2,7 @@
 The ingress key exists only in a cluster's enclaves and in files that they sealed, and a different enclave can read neither.
 Pods are therefore never replaced automatically, and a running cluster's image changes only if the values name it explicitly.
 Helm cannot tell whether a key is still in service, so no upgrade, rollback or uninstallation deletes a cluster.
+A second rollback can fail on a cluster that the first one kept, so only `helm upgrade` reliably moves forward again.
 */ -}}
 {{- if .Values.fog.enabled }}
 {{- $ingest := .Values.fog.ingest }}

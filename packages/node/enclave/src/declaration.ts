@@ -41,7 +41,7 @@ export interface EnclaveDeclaration<Calls extends AnyCalls = AnyCalls> {
   readonly name: string;
   /** ISVPRODID (05 section 2.8). */
   readonly productId: number;
-  /** ISVSVN. Raise it in every release that changes the enclave (docs/operators/sgx.md#measurements). */
+  /** ISVSVN. Raise it in every release that changes the enclave (packages/node/enclave/README.md#security-versions). */
   readonly securityVersion: number;
   readonly calls: Calls;
 }

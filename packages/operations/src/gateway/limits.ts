@@ -21,7 +21,13 @@ export interface Rejection {
 /** A call, which an inner limit may still reject. */
 type Call = () => Promise<Rejection | undefined>;
 
-/** Enforces the per-client, per-server and global limits. */
+/**
+ * Enforces the per-client, per-server and global limits.
+ *
+ * A call is admitted before its body of up to 1 MiB is read. With the default limits, bodies therefore occupy at most
+ * 32 MiB for one client and 512 MiB in total, and it takes 16 clients to occupy every call slot. Unfinished uploads also
+ * share the HTTP layer's budget of 256 MiB, which takes eight clients to exhaust.
+ */
 export class Limits {
   readonly #options: LimitOptions;
   readonly #rates: RateLimiter;

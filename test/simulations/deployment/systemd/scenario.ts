@@ -13,7 +13,7 @@ import { Machine } from "./machine.ts";
 
 const DATABASE_URL = "postgres://fog:practice@localhost/recovery";
 const HOST_DATABASE_URL = "postgres://fog:practice@localhost/postgres";
-/** The admin ports that the manual lists. */
+/** The admin ports of the example. */
 const ADMIN_PORTS = [8001, 8002, 8800, 7222, 7225, 7226, 7227, 7228, 7229];
 
 /** Starts the systemd example as the manual describes, and uses the network. */
@@ -36,20 +36,21 @@ export function* systemdScenario(sandbox: Sandbox): Checks {
   yield [
     "the manual starts the node's units",
     async () => {
-      for (const section of ["describe-the-node", "generate-the-configuration", "start-a-node"])
-        await operator.follow(`deployment.md#${section}`);
+      await operator.follow("systemd.md#describe-the-node");
+      await operator.follow("deployment.md#generate-the-configuration");
+      await operator.follow("systemd.md#start-a-node");
     },
   ];
   yield [
     "the manual starts a Fog host",
     async () => {
-      await operator.follow("deployment.md#start-fog", { DATABASE_URL: HOST_DATABASE_URL });
+      await operator.follow("systemd.md#start-fog", { DATABASE_URL: HOST_DATABASE_URL });
       renameSync(join(directory, "wallets.json"), hostDescription);
     },
   ];
   yield [
     "the manual starts separate Fog servers",
-    () => operator.follow("deployment.md#start-separate-fog-servers", { DATABASE_URL }),
+    () => operator.follow("systemd.md#start-separate-fog-servers", { DATABASE_URL }),
   ];
   yield ["HAProxy starts with the example's configuration", () => startProxy(sandbox)];
   const payments = new Payments(sandbox, directory);

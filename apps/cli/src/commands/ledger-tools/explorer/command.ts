@@ -30,7 +30,7 @@ export function addExplorerCommand(program: Command, { terminal }: CommandContex
     .requiredOption("--ledger-db <folder>", "ledger directory; a node or ledger-sync may be writing to it")
     .option(
       "--index-db <folder>",
-      "directory of the explorer's index, which is rebuilt if missing",
+      "directory of the explorer's index, which is rebuilt if it is missing, or is from another version or chain",
       "explorer-index",
     )
     .option(
@@ -45,7 +45,7 @@ export function addExplorerCommand(program: Command, { terminal }: CommandContex
     )
     .option(
       "--peer <uri...>",
-      "consensus node to poll for status: a client URI (mc://), or an admin URI (mca://), which also reveals quorum sets; may be repeated",
+      "consensus node to poll for its status and minimum fees: a client URI (mc://), or an admin URI (mca://), which also reveals quorum sets; may be repeated",
       collectUris,
       [],
     )
@@ -64,7 +64,7 @@ export function addExplorerCommand(program: Command, { terminal }: CommandContex
     )
     .option(
       "--max-listeners <n>",
-      "maximum number of concurrent subscribers to new blocks",
+      "maximum number of concurrent subscribers to new blocks; further browsers poll",
       parseWholeNumber(0, 100_000),
       1000,
     )
@@ -77,6 +77,15 @@ export function addExplorerCommand(program: Command, { terminal }: CommandContex
         "mobilecoin explorer --chain-id main --ledger-db /srv/ledger --watcher-db /srv/watcher --listen-host 0.0.0.0",
       )}
 The API is described at /api/v1/openapi.json. The same port also serves /health and /metrics.
+The API accepts requests from any origin, and a proxy may cache its final blocks.
+
+A ledger copy has no signatures, so its blocks have no timestamps without
+--watcher-db or --tx-source-url. Each --tx-source-url is read from its first block
+in the background, which takes about as long as a first sync. Without --peer, nodes
+and quorum sets come from block metadata. Without a fee view key, fees are hidden.
+
+You can kill the explorer at any time, and delete its index while it is stopped.
+Until the index is complete, /api/v1/status reports "indexing".
 `,
     )
     .action(async (options: ExplorerOptions) => {

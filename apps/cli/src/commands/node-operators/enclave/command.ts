@@ -12,6 +12,18 @@ import { addManifestOptions, buildTemplate, type ManifestOptions } from "./manif
 import { programOption } from "./program-option.ts";
 import { addVerifyCommands } from "./verify-commands.ts";
 
+/** The help text that explains what a manifest fixes. */
+const MANIFEST_RULES = `
+The enclave's size and thread count are derived from --capacity and --workers, and
+appear as sgx.enclave_size and sgx.max_threads. Both are measured, so peers need the
+same options. Without --edmm, the whole size is committed at startup. For a larger
+heap, pass --size-gib together with --capacity.
+
+A router runs the same signed enclave as its stores. A Fog ledger server or router
+exits if its --oblivious-outputs exceeds the manifest's, or if only one of the two
+is off. Key image stores have no such option.
+`;
+
 /** The help text that explains how to start a server once its manifest is generated. */
 const NEXT_STEPS = `
 Then, on the signing machine:
@@ -121,7 +133,9 @@ ${examples(
       examples(
         "mobilecoin enclave manifest > consensus.manifest.template",
         "mobilecoin enclave manifest --program fog-view --capacity 4000000 --workers 4",
-      ) + NEXT_STEPS,
+      ) +
+        NEXT_STEPS +
+        MANIFEST_RULES,
     )
     .action(async (options: ManifestOptions) => {
       if (options.program === "fog-ledger") requireOutputCapacity(options.obliviousOutputs);

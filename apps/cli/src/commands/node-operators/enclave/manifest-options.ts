@@ -41,7 +41,10 @@ export function addManifestOptions(command: Command): Command {
       [],
     )
     .addOption(
-      new Option("--workers <number>", "the server's --enclave-workers or --partitions")
+      new Option(
+        "--workers <number>",
+        "the server's --enclave-workers or --partitions; a single partition needs no worker",
+      )
         .default(0)
         .argParser(parseWholeNumber(0, 256)),
     )

@@ -49,6 +49,10 @@ export function addVerifyCommands(enclave: Command, { terminal }: CommandContext
       `
 Without options, this command checks all four bundles and does not need Gramine.
 With --lock or --sigstruct, pass the options that generated the manifest.
+Either file is enough, but only the lock file identifies an input that differs.
+With only --sigstruct, also pass --program. The signature is verified, and its
+product ID, security version and debug flag are compared with the manifest.
+The exit status is 1 if anything differs.
 ${examples("mobilecoin enclave verify", "mobilecoin enclave verify --lock fog-view.lock.json --sigstruct fog-view.sig")}`,
     )
     .action(async (options: VerifyOptions) => {

@@ -53,11 +53,17 @@ export function addGatewayCommand(program: Command, { terminal }: CommandContext
       collectList((text) => uriOf("fogReport")(text).href),
       [],
     )
-    .option("--forward-fog-credentials", "forward each client's credentials to Fog view and Fog ledger")
+    .option(
+      "--forward-fog-credentials",
+      "forward each client's Authorization header to the Fog view and ledger servers whose URIs have no credentials",
+    )
     .option("--pages <folder>", "directory of the built web wallet (default: the bundled wallet)")
     .option("--listen-host <host>", "address to listen on", "127.0.0.1")
     .option("--listen-port <port>", "port to listen on, 0 for a free one", parseWholeNumber(0, 65_535), 9070)
-    .option("--tls-chain <file>", "PEM certificate chain for HTTPS (default: plain HTTP)")
+    .option(
+      "--tls-chain <file>",
+      "PEM certificate chain for HTTPS, which is reloaded when it changes (default: plain HTTP)",
+    )
     .option("--tls-key <file>", "PEM private key for HTTPS")
     .option(
       "--trusted-proxies <n>",
@@ -108,7 +114,7 @@ export function addGatewayCommand(program: Command, { terminal }: CommandContext
     .addOption(
       limit(
         "--server-max-calls <n>",
-        "concurrent relayed calls to one upstream server",
+        "concurrent relayed calls to one upstream server; keep it well below --max-calls, so that a server that hangs cannot block the others",
         "MC_GATEWAY_SERVER_MAX_CALLS",
         DEFAULT_LIMITS.serverMaxCalls,
       ),
@@ -122,7 +128,21 @@ export function addGatewayCommand(program: Command, { terminal }: CommandContext
         "mobilecoin gateway --network mainnet --trusted-proxies 1",
         "mobilecoin gateway --network testnet --listen-host 0.0.0.0 --tls-chain chain.pem --tls-key key.pem",
       )}
-The same port serves /health. Metrics are served at /metrics on --admin-listen-uri.
+The same port serves /health, which does not contact the network. Metrics reveal
+when users pay, so they are served only at /metrics on --admin-listen-uri.
+
+A client is an IPv4 address or an IPv6 /64 network, and each gateway process has
+its own limits. A request that exceeds one gets status 429 with Retry-After.
+Requests that wait for the next block count toward the rate limits, but not
+toward the limits on concurrent calls.
+
+URIs in a network file may have credentials, ca-bundle and tls-hostname. The
+description that wallets get omits credentials, bundle paths and archives whose
+URLs may contain a secret. A wallet cannot reach servers that you remove from the
+file, and it bypasses the gateway if its user selects another network.
+
+The wallet does not work at an IPv6 literal such as http://[::1]/, which a content
+security policy cannot express.
 `,
     )
     .action((options: GatewayCommandOptions) => run(options, terminal));
