@@ -16,7 +16,7 @@ export interface DeviceOptions {
 export function deviceEmulatorOption(): Option {
   return new Option(
     "--device-emulator <host:port>",
-    "use the APDU port of a Ledger device emulator, such as Speculos, instead of USB",
+    "use the APDU port of a Ledger device emulator, such as Speculos, instead of USB; the connection is not encrypted or authenticated, so use only test keys",
   )
     .env("MC_DEVICE_EMULATOR")
     .argParser(parseEmulatorAddress);

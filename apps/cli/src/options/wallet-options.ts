@@ -49,7 +49,7 @@ export function addWalletOptions(command: Command): Command {
 export function ledgerDbOption(): Option {
   return new Option(
     "--ledger-db <folder>",
-    "scan this ledger, which ledger-sync keeps current, instead of using Fog",
+    "scan this ledger, which ledger-sync keeps current, instead of using Fog; required on a network without Fog, and for a Fog account to send with --no-fog",
   );
 }
 
@@ -57,7 +57,7 @@ export function ledgerDbOption(): Option {
 export function sinceOption(): Option {
   return new Option(
     "--since <when>",
-    "for an account without Fog, when it was first paid: a month such as 2024-03, a block index, new (never), or all (unknown)",
+    "for an account without Fog, when it was first paid: a month such as 2024-03, a block index, new (never), or all (unknown); an earlier start is saved, and a later one applies to one command",
   ).argParser((text) => {
     if (/^20\d\d$/.test(text))
       throw new InvalidArgumentError(`Write ${text}-01 for the year, or 0${text} for the block index.`);

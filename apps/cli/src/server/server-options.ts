@@ -120,7 +120,7 @@ export function addTokenOptions(command: Command): Command {
     .addOption(
       new Option(
         "--client-auth-token-secret <hex>",
-        "32-byte secret; if set, clients must authenticate with tokens derived from it",
+        "32-byte secret; if set, clients must authenticate with tokens from: mobilecoin network client-token",
       ).env("MC_CLIENT_AUTH_TOKEN_SECRET"),
     )
     .addOption(

@@ -18,6 +18,7 @@ interface CancelPaymentProps {
 /**
  * Renders the button for the next step of canceling a sent payment. The first step stops the payment, and the second
  * pays for its cancellation. The user opens each sheet, so that a double tap on the first cannot approve the fee.
+ * The first step needs no connection, password or device, so a view-only account can take it too.
  */
 export function CancelPayment({ payment, canSign, full }: CancelPaymentProps) {
   const spender = useSpender();

@@ -1,7 +1,7 @@
 /**
- * The source of the wallet's statements about who can see what. It promises no more than docs/fog-privacy.md and
- * docs/fog-privacy.md. A wallet cannot detect whether Fog has oblivious outputs, so it assumes that Fog sees
- * its rings.
+ * The source of the wallet's statements about who can see what. It promises no more than docs/fog-privacy.md. A wallet
+ * cannot detect whether Fog has oblivious outputs, so it assumes that Fog sees its rings. The statements about a sync
+ * omit the consensus nodes that see when the wallet is online.
  */
 import type { Network } from "@mobilecoin-ts/sdk";
 import { networkKind } from "../network/network-kind.ts";

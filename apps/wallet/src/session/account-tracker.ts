@@ -18,7 +18,10 @@ import { ignoreAbsentSigner } from "./signer-absence.ts";
 /** The polling intervals for a visible and a hidden page, in milliseconds. */
 const VISIBLE_POLL_MS = 4_000;
 const HIDDEN_POLL_MS = 60_000;
-/** The polling interval for an account that is not selected, on a visible page. */
+/**
+ * The polling interval for an account that is not selected, on a visible page. Every account syncs while the wallet is
+ * unlocked, each in its own attested sessions, so no request combines two accounts.
+ */
 const UNSELECTED_POLL_MS = 12_000;
 /** The minimum scan length, in blocks, for which progress is shown. Shorter scans finish too quickly to need it. */
 const LONG_SCAN = 1_000n;

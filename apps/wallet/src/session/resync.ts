@@ -1,6 +1,10 @@
 /**
  * After a chain is replaced or reverted, an account continues with a new SDK store. The old journal is never opened
  * again, so none of its payments can be resent. The vault keeps a list of them for the user.
+ *
+ * A devnet's wallet resyncs automatically, and any other asks first. A lagging server does not count as a revert, so
+ * outside a devnet, a revert is detected only once the chain has regained its earlier length. On the main network, the
+ * wallet checks only for a replaced chain, when it is unlocked.
  */
 import { list, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { type PageWallet, SdkError } from "@mobilecoin-ts/sdk/worker";

@@ -1,4 +1,7 @@
-/** The preset price source, CoinGecko's keyless API: https://docs.coingecko.com/reference/simple-price. */
+/**
+ * The preset price source, CoinGecko's keyless API: https://docs.coingecko.com/reference/simple-price. It does not
+ * guarantee CORS headers, and a failed request shows no new price.
+ */
 import type { RateSource } from "./rate.ts";
 
 export const PRESET_NAME = "CoinGecko";

@@ -173,7 +173,11 @@ function withConfigFile(command: Command): Command {
  */
 function withNonceAndTombstone(command: Command): Command {
   return command
-    .option("--nonce <hex>", "unique nonce, 128 hex digits (default: random)", readNonce)
+    .option(
+      "--nonce <hex>",
+      "unique nonce, 128 hex digits; to resume, pass the printed one, and NonceAlreadyUsed then means that the first run succeeded (default: random)",
+      readNonce,
+    )
     .option(
       "--tombstone <block>",
       "index of the first block in which the transaction is no longer valid",

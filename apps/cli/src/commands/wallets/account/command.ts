@@ -15,6 +15,34 @@ import type { ChangePassphraseOptions, RemoveOptions, ShowPhraseOptions } from "
 
 const NO_FOG = "use an address without the network's Fog service, and find payments by scanning blocks";
 
+const ACCOUNT_HELP = `
+Key files are in accounts/ in the data directory, and only their owner can read them. They are encrypted,
+except on a devnet (chain id "local" with simulated attestation). An account works only on the chain that
+it was added for. Each account's scan results and payments are in wallets/, encrypted under its view key.
+Only send, payout and cancel submit transactions.`;
+
+const IMPORT_HELP = `
+A recovery phrase gets an address with the network's Fog service, and a key file keeps its address. Without
+Fog, the first sync downloads every block unless you pass --since. On a devnet, it always starts at block 0.
+For a Ledger device, only the view keys are stored, in accounts/NAME.ledger-device.json.`;
+
+const ADDRESS_HELP = `
+The default address needs no passphrase, but only the passphrase detects an edited key file. To check the
+address, supply the passphrase with --passphrase-file or $MC_PASSWORD.`;
+
+const BALANCE_HELP = `
+The wallet searches subaddresses 0 to 99, and those in accounts/NAME.subaddresses/. Without Fog, it also
+searches the 100 after each one that was paid. To add another, run: mobilecoin account address NAME --subaddress N
+
+JSON fields that mark an incomplete balance:
+  firstBlock             the blocks before this one were not scanned
+  untrackedSubaddresses  the account was paid at subaddresses whose index is unknown
+  unverified             the funds that a Ledger device has not checked yet`;
+
+const REMOVE_HELP = `
+The check syncs the account, so pass its --network. If you have forgotten the passphrase, pass both --offline
+and --force. The payment records stay in wallets/, so that no payment is repeated if you import the account again.`;
+
 /** Adds `mobilecoin account` and its subcommands. */
 export function addAccountCommands(program: Command, context: CommandContext): void {
   const load = async (options: AccountOptions) =>
@@ -22,7 +50,10 @@ export function addAccountCommands(program: Command, context: CommandContext): v
   const manage = () => import("./manage-account.ts");
   const scopeFor = async (options: AccountOptions) =>
     (await import("../../../wallet/wallet-scope.ts")).resolveScope(context, options);
-  const account = program.command("account").description("create, import, inspect and remove accounts");
+  const account = program
+    .command("account")
+    .description("create, import, inspect and remove accounts")
+    .addHelpText("after", ACCOUNT_HELP);
 
   addAccountOptions(account.command("new <name>"))
     .description("create an account with a new recovery phrase")
@@ -63,6 +94,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
       "account index within the recovery phrase (default: the file's index, or 0)",
       parseAccountIndex,
     )
+    .addHelpText("after", IMPORT_HELP)
     .addHelpText(
       "after",
       examples(
@@ -85,6 +117,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
         "subaddress",
       ),
     )
+    .addHelpText("after", ADDRESS_HELP)
     .addHelpText(
       "after",
       examples("mobilecoin account address alice", "mobilecoin account address alice --subaddress 5"),
@@ -98,6 +131,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
       "search this many subaddresses if the account was paid at an unknown one",
       parseWholeNumber(0, Number.MAX_SAFE_INTEGER),
     )
+    .addHelpText("after", BALANCE_HELP)
     .addHelpText(
       "after",
       examples("mobilecoin account balance devnet-0", "mobilecoin account balance alice --subaddress shop"),
@@ -131,7 +165,9 @@ export function addAccountCommands(program: Command, context: CommandContext): v
 
   addAccountOptions(account.command("change-passphrase <name>"))
     .alias("change-password")
-    .description("change the password that encrypts an account's key file, or set one if it has none")
+    .description(
+      "change the password that encrypts an account's key file, or set one if it has none; earlier copies of the file are not affected",
+    )
     .option(
       "--new-passphrase-file <file>",
       "read the new passphrase from this file (default: $MC_CHANGED_PASSWORD, or prompt)",
@@ -147,6 +183,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     .option("-y, --yes", "remove the account without a confirmation, unless there is a warning")
     .option("--force", "remove the account without a confirmation, even if there is a warning")
     .option("--offline", "skip the check for funds and pending payments, which counts as a warning")
+    .addHelpText("after", REMOVE_HELP)
     .addHelpText("after", examples("mobilecoin account remove alice --network testnet"))
     .action(async (name: string, options: RemoveOptions) =>
       (await manage()).removeAccount(await scopeFor(options), name, options),

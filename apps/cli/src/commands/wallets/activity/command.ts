@@ -4,6 +4,26 @@ import { examples } from "../../../options/shared-options.ts";
 import { addWalletOptions } from "../../../options/wallet-options.ts";
 import type { StatementOptions } from "./print-statement.ts";
 
+const ACTIVITY_HELP = `
+Entries are listed oldest first. If the wallet cannot identify all of a transaction's inputs or its change, the
+entry is marked "incomplete", and shows only the change of the balance. Do not count it as income.
+If blocks of a statement's period are missing, the command fails over Fog, and warns with --ledger-db.
+
+With --json alone, the result is a list of rows. The amounts received, less the amounts sent and the fees, add up
+to the balance, so a swap or a payment to one of your own subaddresses has two rows.
+
+Fields of a row:
+  kind              received or sent
+  historyKind       the kind of the history entry that the row belongs to
+  isIncomplete      present and true if the amount is only the change of the balance
+  blockIndex, time  the block, and its time in Unix seconds if known
+  tokenId, amount   the token, and the amount in smallest units; 0 if only a fee was paid
+  fee, recipients   a sent row's fee and number of payees; an unknown fee is 0, and the amount includes it
+  counterparty      the addressHash and contact of the sender or the last payee, or null
+  subaddressIndex   the subaddress that received a payment
+  paymentRequestId  the payment request id in the memo, if any
+  gift              a gift's value, and its event: funded, claimed, cancelled or received`;
+
 /** Adds `mobilecoin activity`. */
 export function addActivityCommand(program: Command, context: CommandContext): void {
   addWalletOptions(program.command("activity <account>"))
@@ -32,6 +52,7 @@ export function addActivityCommand(program: Command, context: CommandContext): v
         .implies({ statement: true })
         .conflicts("json"),
     )
+    .addHelpText("after", ACTIVITY_HELP)
     .addHelpText(
       "after",
       examples(

@@ -6,6 +6,31 @@ import { addOverwriteOption, examples } from "../../../options/shared-options.ts
 import { addWalletOptions } from "../../../options/wallet-options.ts";
 import type { PayoutOptions } from "./run-payout.ts";
 
+const PAYOUT_HELP = `
+Columns:
+  address  an address code or its mob: URI
+  amount   a number such as 1250.50, 1250,50 or 1,250.50, optionally with a token: 8 eUSD
+  id       a unique ASCII identifier that you never change; letter case and a number's leading zeros are ignored
+  token    a symbol or a token id; the heading may also be "currency" (optional)
+  name     text to copy to the result file (optional)
+
+There is no default token. State it in a heading such as "amount (MOB)", in the token column, or in each amount.
+Commas, semicolons or tabs separate cells. Other columns, empty rows and a title are ignored, unless they have
+an address or are a column of units. A file can have up to 5,000 rows and 8 MiB. Use the same column options
+for every rerun.
+
+The summary warns about rows whose address and amount another run has paid in the last 14 days, or is paying
+from this data directory. With --yes, the command pays nothing if such a payment is still open, is less than two
+days old or has no timestamp, unless you add --allow-repeats.
+
+Statuses in the result:
+  paid     the payment is in the ledger; the row has its block and a receipt in hex
+  unpaid   the payment is not in the scanned blocks, and no transaction from this machine can still make it
+  unknown  the row may be paid; this includes a row that a node rejected, and all remaining rows after a kill
+
+The exit status is 0 only if every row is paid, or a dry run finds no problem. In the result file, an id or a
+name that a spreadsheet would evaluate starts with an apostrophe. The JSON output has each row's idempotencyKey.`;
+
 /** Adds `mobilecoin payout`. */
 export function addPayoutCommand(program: Command, context: CommandContext): void {
   const payout = addWalletOptions(program.command("payout"))
@@ -47,6 +72,7 @@ export function addPayoutCommand(program: Command, context: CommandContext): voi
     .addOption(yesOption())
     .option("--allow-repeats", "with --yes, pay even if rows appear to repeat earlier payments");
   addOverwriteOption(payout)
+    .addHelpText("after", PAYOUT_HELP)
     .addHelpText(
       "after",
       examples(

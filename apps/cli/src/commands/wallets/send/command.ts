@@ -6,6 +6,35 @@ import { examples } from "../../../options/shared-options.ts";
 import { addWalletOptions } from "../../../options/wallet-options.ts";
 import type { SendOptions } from "./send-payment.ts";
 
+const SEND_HELP = `
+Outside a devnet, the command shows the payment and asks for confirmation, and never pays a higher fee than it
+showed. Once you confirm, it also resubmits the account's other pending payments.
+
+Retries:
+  Repeat the command with the same key. It resumes a pending payment, and exits with status 0 if the key is
+  already paid. It sends nothing and exits with status 1 if the key was cancelled, or was used with another
+  recipient, amount or token.
+
+Repeated payments:
+  The command warns if a payment to the same address has an unknown outcome, if an equal one is less than ten
+  minutes old, or if the account has already paid the request in --to. With --yes and no key, it rejects a
+  repeated request, and the repeat of an equal send without a key on this machine. Otherwise, it still pays.
+  These checks cannot see another machine's pending payments, or the blocks that --since skips.
+
+The whole balance:
+  With --all, the command waits for pending payments, and merges outputs if one transaction cannot spend them
+  all. A retry keeps the amount that you confirmed, even if more funds have arrived. If the wallet's store was
+  lost, a retry may exit with status 1 instead of reporting the payment, but it does not pay again.
+
+JSON output:
+  outcome           paid, unknown (it may still complete), or unpaid (a command with its key can still pay)
+  idempotencyKey    the key with which to repeat the command
+  alreadyPaid       whether an earlier command made the payment; fee and txHash are absent if its store was lost
+  earlierPaymentId  the key of the payment that --yes declined to repeat
+
+A failed payment prints only its outcome and key. An error before the wallet has synced prints no JSON, and
+says nothing about earlier commands with the same key.`;
+
 /** Adds `mobilecoin send`. */
 export function addSendCommand(program: Command, context: CommandContext): void {
   const send = addWalletOptions(program.command("send"))
@@ -17,13 +46,13 @@ export function addSendCommand(program: Command, context: CommandContext): void 
     )
     .option(
       "--amount <decimal>",
-      "amount in MOB (or the token's unit), such as 12.5; optional if the payment request includes one",
+      'amount, such as 12.5 or "2.5 eUSD"; optional if the payment request includes one',
     )
     .addOption(new Option("--all", "send the token's whole balance, minus fees").conflicts("amount"))
     .option("--reserve <decimal>", "with --all, the amount that stays in the account after all fees")
     .option(
       "--token <token>",
-      "token symbol, such as eUSD, or id (default: the token of the payment request or of --amount, or MOB)",
+      "token symbol or id; with the id of a token other than MOB or eUSD, amounts without a symbol count its smallest unit (default: the token of the payment request or of --amount, or MOB)",
       parseToken,
     )
     .option(
@@ -31,9 +60,13 @@ export function addSendCommand(program: Command, context: CommandContext): void 
       "pay at most once for this key, even if the command is repeated (default: a new random key)",
       parseIdempotencyKey,
     )
-    .option("--no-wait", "return once the node accepts the payment, without waiting for confirmation")
+    .option(
+      "--no-wait",
+      "return once the node accepts the payment, which can still fail; repeat the command with its key to confirm it",
+    )
     .addOption(maxFeeOption())
     .addOption(yesOption())
+    .addHelpText("after", SEND_HELP)
     .addHelpText(
       "after",
       examples(

@@ -13,6 +13,36 @@ import type { SignerOptions, SignTxOptions, SyncTxosOptions } from "./signer-fil
 const SECRETS_FILE = "mc_secrets.json";
 const FULL_SERVICE_SECRETS_FILE = "mc_account_secrets.json";
 
+const IMPORT_HELP = `
+To read the recovery phrase, or to use full-service's signer, make an unencrypted copy of a secrets file.
+Standard input then holds the file, so the passphrase cannot come from a prompt.`;
+
+const SYNC_HELP = `
+Key images from another account would make spent funds look unspent, so the request's signer_account_id, or else
+its account_id, must derive from the signer's keys. A wallet that chooses its own ids must add signer_account_id,
+which is the id of the default address without Fog.
+
+The output depends on the input:
+  a whole JSON-RPC response     a sync_view_only_account request
+  the response's result         that request's params: account_id and synced_txos
+  a txo_sync_request alone      account_id and txos, as full-service's signer writes them
+  a view-only wallet's request  the response for acceptKeyImages`;
+
+const SIGN_HELP = `
+A request that misstates a recipient or an amount is rejected, even with --yes. The summary shows an output as
+"Keep" only if the account can spend it. It warns about funds that move to a subaddress of 100 or higher, and
+about a request that omits its recipients. A Ledger device rejects such a request (the output_secrets format).
+
+The output depends on the input:
+  a whole JSON-RPC response     a submit_transaction request, which "mob submit" also reads
+  the response's result         that request's params: account_id and tx_proposal
+  an unsigned_tx_proposal       the tx_proposal alone
+  a view-only wallet's request  the response for acceptSigned
+
+A tx_blueprint_proposal from full-service can replace the unsigned_tx_proposal, and the signer then writes the
+memos that it specifies. With --as-request, a proposal alone becomes a request without an account_id, so the
+service's response has no transaction log.`;
+
 /** Adds `mobilecoin signer`, the offline signer, which uses the reference file formats (02 section 2.20). */
 export function addSignerCommands(program: Command, context: CommandContext): void {
   const files = () => import("./signer-files.ts");
@@ -39,6 +69,13 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       "create an encrypted secrets file from a recovery phrase or another secrets file (default: prompt, or read standard input)",
     )
     .addOption(new IgnoredOption("-n, --name <name>", "secrets files do not store a name"))
+    .addHelpText("after", IMPORT_HELP)
+    .addHelpText(
+      "after",
+      examples(
+        "mobilecoin signer import --unencrypted --passphrase-file passphrase.txt --output plain.json < mc_secrets.json",
+      ),
+    )
     .action(async (words: readonly string[], options: NewSecretsOptions) =>
       (await secrets()).importSecrets(context, options, words),
     );
@@ -57,6 +94,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       "--address <address>",
       "the account's main address, needed only for a Fog account whose request has no signer_account_id",
     )
+    .addHelpText("after", SYNC_HELP)
     .action(async (options: SyncTxosOptions) => (await files()).writeKeyImages(context, options));
 
   withSecrets(signer.command("sign-tx"))
@@ -75,6 +113,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       "comma-separated subaddress indices to recognize as your own, in addition to the first 10,000",
       parseSubaddresses,
     )
+    .addHelpText("after", SIGN_HELP)
     .action(async (options: SignTxOptions) => {
       await (await files()).writeSignedTransaction(context, options);
       printLine(context.terminal, `The signed transaction is in ${options.output}.`);
