@@ -1,4 +1,4 @@
-/** Implements `npm run deployment`, which writes all generated deployment files and manual pages. */
+/** Implements `npm run deployment`, which writes all generated deployment files. */
 import { globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -1,4 +1,4 @@
-# Sends one notification for one cause. configure-alerts.sh adds the receivers. See docs/operators/fog-alerts.md.
+# Sends one notification for one cause. configure-alerts.sh adds the receivers. See docs/operators/fog-monitoring.md.
 route:
   receiver: operator
   group_by: [alertname]

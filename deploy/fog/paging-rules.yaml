@@ -8,7 +8,7 @@ groups:
         labels: { severity: none }
         annotations:
           summary: This machine can send alerts
-          runbook_url: docs/operators/fog-alerts.md#heartbeat
+          runbook_url: docs/operators/fog-monitoring.md#heartbeat
       # A cause mutes its symptoms for three more minutes, in which the servers catch up.
       - alert: FiredRecently
         expr: >-

@@ -12,7 +12,7 @@ export interface Alert {
   /** A template that Prometheus appends to the summary, and that the runbook omits. */
   readonly details?: string;
   /**
-   * The runbook entry in Markdown, which explains the alert and how to respond. Links are relative to `docs/operators`.
+   * The runbook entry in Markdown, which explains the alert and how to respond. Links are relative to `docs/reference`.
    */
   readonly todo: string;
   /** The procedure for a Fog host, if it differs from `todo` and goes beyond running `fog status`. */

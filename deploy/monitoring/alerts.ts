@@ -1,7 +1,4 @@
-import { readFileSync } from "node:fs";
-import { COMPONENT_ACTIONS, readAdvice } from "@mobilecoin-ts/operations/health";
-import { replaceGeneratedPart } from "../generated-part.ts";
-import { type Alert, type AlertGroup, capitalize } from "./alert.ts";
+import type { AlertGroup } from "./alert.ts";
 import { consensusAlerts } from "./consensus-alerts.ts";
 import { expiryAlerts } from "./expiry-alerts.ts";
 import { fogAlerts } from "./fog-alerts.ts";
@@ -20,8 +17,11 @@ export const ALERTS: readonly AlertGroup[] = [
   explorerAlerts,
 ];
 
-/** The base URL of the manual. Operators can override it with `manual` in Prometheus's `external_labels`. */
-const MANUAL = "{{ with $externalLabels.manual }}{{ . }}{{ else }}docs/operators{{ end }}";
+/**
+ * The base URL of the runbooks. Operators can override it with `manual` in Prometheus's `external_labels`, which is the URL
+ * of their copy of `docs/operators`.
+ */
+const MANUAL = "{{ with $externalLabels.manual }}{{ . }}/../reference{{ else }}docs/reference{{ end }}";
 
 const GENERAL_PAGE = "alerts.md";
 const FOG_PAGE = "fog-alerts.md";
@@ -83,52 +83,4 @@ function buildTest(
       exp_samples: fires ? [{ labels: "{}", value: 1 }] : [],
     })),
   };
-}
-
-/** Returns the runbook pages with their generated parts updated, keyed by their paths in the repository. */
-export function alertPages(): ReadonlyMap<string, string> {
-  const groups = ALERTS.filter((group) => group !== fogAlerts).map(
-    ({ title, alerts }) => `## ${title}\n\n${alerts.map(formatEntry).join("\n")}`,
-  );
-  return new Map([
-    fillPage(GENERAL_PAGE, {
-      "table of components": formatComponents(),
-      "list of alerts": groups.join("\n"),
-    }),
-    fillPage(FOG_PAGE, { "list of alerts": fogAlerts.alerts.map(formatEntry).join("\n") }),
-  ]);
-}
-
-/** Returns a page's path, and its text with the given content between the markers of each part. */
-function fillPage(page: string, parts: Readonly<Record<string, string>>): [string, string] {
-  const path = `docs/operators/${page}`;
-  let text = readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
-  for (const [part, content] of Object.entries(parts))
-    text = replaceGeneratedPart(path, text, part, content.trimEnd());
-  return [path, text];
-}
-
-function formatComponents(): string {
-  const rows = Object.entries(COMPONENT_ACTIONS).map(
-    ([component, action]) => `| \`${component}\` | ${capitalize(readAdvice(action).text)}. |`,
-  );
-  return `| Component | Action |\n|---|---|\n${rows.join("\n")}`;
-}
-
-function formatEntry({ name, severity, lasting, summary, todo, fogHostTodo }: Alert): string {
-  const delay = lasting === "0m" ? "immediately" : `after ${lasting}`;
-  const opening = `### ${name}\n\n**${withPlaceholders(summary)}** (${severity}, ${delay}).`;
-  if (fogHostTodo === undefined) return `${opening} ${todo}\n`;
-  return `${opening}\n\n**Fog hosts:** ${fogHostTodo}\n\n**Other servers:** ${todo}\n`;
-}
-
-/** Returns the summary with its Prometheus template expressions replaced by readable placeholders. */
-function withPlaceholders(summary: string): string {
-  return summary
-    .replace(/\{\{ (?:if [^}]*|end) \}\}/g, "")
-    .replace(/\{\{ \$labels\.remote_responder_id \}\}/g, "ARCHIVE")
-    .replace(/\{\{ \$labels\.job \}\} /g, "")
-    .replace(/\{\{ \$labels\.instance \}\}/g, "SERVER")
-    .replace(/\{\{ \$labels\.(\w+) \}\}/g, (_, label: string) => label.toUpperCase())
-    .replace(/\{\{ \$value[^}]*\}\}/g, "N");
 }

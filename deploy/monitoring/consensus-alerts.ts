@@ -18,7 +18,7 @@ export const consensusAlerts: AlertGroup = {
       severity: "critical",
       summary:
         "The chain has forked: {{ $labels.instance }} has different blocks from its peers. Do not restart it",
-      todo: "The node has stopped voting, and confirmed payments on one branch will be undone. Keep its ledger and votes, and [recover from the fork](restarts.md#recover-from-a-fork) with the other operators.",
+      todo: "The node has stopped voting, and confirmed payments on one branch will be undone. Keep its ledger and votes, and [recover from the fork](../operators/restarts.md#recover-from-a-fork) with the other operators.",
       example: { 'consensus_forked{instance="a"}': "0x10 1x20" },
       counterexample: {
         'consensus_forked{instance="a"}': "0x40",
@@ -31,7 +31,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "1m",
       severity: "warning",
       summary: "{{ $labels.peer }} has a different block from {{ $labels.instance }} at the same height",
-      todo: "The peer is on another branch or network, so this node tolerates fewer outages. A restart does not help. Contact the peer's operator now, and [recover from the fork](restarts.md#recover-from-a-fork).",
+      todo: "The peer is on another branch or network, so this node tolerates fewer outages. A restart does not help. Contact the peer's operator now, and [recover from the fork](../operators/restarts.md#recover-from-a-fork).",
       example: {
         'consensus_forked{instance="a"}': "0x30",
         'consensus_peer_block_conflict{instance="a",peer="b:443"}': "1x30",
@@ -48,7 +48,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} is waiting because of its votes from before a restart",
-      todo: "Start every validator, read `waiting_reason` in the node's [status](monitoring.md#consensus-node-status), and see [A node waits](restarts.md#a-node-waits). A restored node needs one new block, so send a payment through another node. **Do not delete the votes**, because that can fork the chain.",
+      todo: "Start every validator, read `waiting_reason` in the node's [status](metrics.md#consensus-node-status), and see [A node waits](../operators/restarts.md#a-node-waits). A restored node needs one new block, so send a payment through another node. **Do not delete the votes**, because that can fork the chain.",
       example: { 'consensus_stalled{instance="a",cause="storedVotes"}': "1x30" },
       counterexample: {
         'consensus_stalled{instance="a",cause="storedVotes"}': "0x40",
@@ -61,7 +61,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} has pending transactions, but no new block for five minutes",
-      todo: "Resolve the nodes' other alerts, and [restore](restarts.md#restore-a-node) any node that has lost its disk. The network resumes once a quorum can communicate.",
+      todo: "Resolve the nodes' other alerts, and [restore](../operators/restarts.md#restore-a-node) any node that has lost its disk. The network resumes once a quorum can communicate.",
       example: {
         [gauge("cur_num_pending_values", ',instance="a"')]: "3x30",
         [gauge("cur_slot_num", ',instance="a"')]: "9x30",
@@ -78,12 +78,12 @@ export const consensusAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "{{ $labels.instance }} cannot reach a quorum, so it cannot confirm transactions",
-      todo: "Start or reconnect the peers that `mobilecoin doctor` names, but [restore](restarts.md#restore-a-node) any that has lost its disk. A peer with a different enclave, fee configuration or message-signing key does not count.",
+      todo: "Start or reconnect the peers that `mobilecoin doctor` names, but [restore](../operators/restarts.md#restore-a-node) any that has lost its disk. A peer with a different enclave, fee configuration or message-signing key does not count.",
       example: { [gauge("has_quorum", ',instance="a"')]: "0x30" },
     },
     {
       ...declareAlert("NodeIsBehind"),
-      todo: "The node rejects transactions until it catches up. Wait if its log shows a [long sync](archives.md#the-first-sync). Otherwise, check its disk and the archives in `tx_source_urls`. If its ledger is corrupt, [replace it](restarts.md#replace-a-ledger).",
+      todo: "The node rejects transactions until it catches up. Wait if its log shows a [long sync](../operators/archives.md#the-first-sync). Otherwise, check its disk and the archives in `tx_source_urls`. If its ledger is corrupt, [replace it](../operators/restarts.md#replace-a-ledger).",
       example: {
         [gauge("cur_slot_num", ',instance="a"')]: "100+1x30",
         [gauge("cur_slot_num", ',instance="b"')]: "90x30",
@@ -96,7 +96,7 @@ export const consensusAlerts: AlertGroup = {
     },
     {
       ...declareAlert("NodeRefusesPayments"),
-      todo: "Remove the node from the load balancer, and run `mobilecoin doctor` with its admin URI. It is behind, stalled or [waiting](restarts.md#a-node-waits), or does not know its peers' keys.",
+      todo: "Remove the node from the load balancer, and run `mobilecoin doctor` with its admin URI. It is behind, stalled or [waiting](../operators/restarts.md#a-node-waits), or does not know its peers' keys.",
       example: { [gauge("is_serving", ',instance="a"')]: "0x30", 'consensus_forked{instance="a"}': "0x30" },
       counterexample: {
         [gauge("is_serving", ',instance="a"')]: "0x40",
@@ -109,7 +109,7 @@ export const consensusAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} does not recognize the signing key of {{ $value }} of its peers",
-      todo: "`peers_with_unknown_keys` in the node's [status](monitoring.md#consensus-node-status) shows both keys. Ask the peer's operator which is correct, update `network.toml`, and [restart the node](restarts.md#upgrade-without-downtime).",
+      todo: "`peers_with_unknown_keys` in the node's [status](metrics.md#consensus-node-status) shows both keys. Ask the peer's operator which is correct, update `network.toml`, and [restart the node](../operators/restarts.md#upgrade-without-downtime).",
       example: { [gauge("peers_with_unknown_keys", ',instance="a"')]: "1x30" },
     },
     {

@@ -4,6 +4,21 @@ import type { AlertGroup } from "./alert.ts";
 const { name: METRIC, collateralKind: COLLATERAL } = EXPIRY_METRIC;
 const DAY_SECONDS = 86_400;
 
+const RENEWAL = [
+  "Renew the certificate according to the alert's `kind` label. If your certificates are short-lived by design, lower the threshold.",
+  "",
+  "| `kind` | Configured with | Renewal |",
+  "|---|---|---|",
+  "| `report_chain` | `--signing-chain` | [Replace the files](../operators/fog-maintenance.md#create-report-certificates). |",
+  "| `tls_server` | `tls-chain` in a listen URI, `--tls-chain` | [Replace the files](../operators/tls.md). |",
+  "| `tls_client`, `ca` | PostgreSQL's `sslcert` and `sslrootcert` | Replace the files. New connections use them. |",
+  "| `ca` | `ca-bundle` in a URI, `--pccs-ca`, `NODE_EXTRA_CA_CERTS` | Replace the file, and restart the server. |",
+  "",
+  "**Replace a file by renaming a complete copy,** because a TLS chain that ends right after its leaf cannot be recognized as truncated. Servers reload report and TLS certificates on SIGHUP, and within a second of a change, including a symlink swap in a Kubernetes Secret volume. Kubernetes does not update a Secret that is mounted with `subPath`.",
+  "",
+  "If the alert continues, search the log for `reload failed`. A server keeps its current certificate and retries if the new files are truncated, mismatched, expired or not yet valid, or have a wrong intermediate.",
+].join("\n");
+
 /** Returns the rule and samples for certificates or collateral whose remaining validity is below the limit for `severity`. */
 function expiresWithin(subject: keyof typeof EXPIRY_DAYS, severity: "warning" | "critical") {
   const isCollateral = subject === "collateral";
@@ -32,8 +47,8 @@ export const expiryAlerts: AlertGroup = {
       ...expiresWithin("certificate", "warning"),
       summary: `A certificate in {{ $labels.source }} on {{ $labels.instance }} has less than ${EXPIRY_DAYS.certificate.warning} days left`,
       fogHostTodo:
-        "[Renew the report certificate](fog-maintenance.md#renew-the-report-certificate) if `kind` is `report_chain`. For `tls_server`, replace the files that `fog.toml` names. Renew other kinds as on any server.",
-      todo: "Renew it as described for its [`kind` label](monitoring.md#certificate-expiry). If you have already replaced the file, search the log for `reload failed`. If your certificates are short-lived by design, lower the threshold.",
+        "[Renew the report certificate](../operators/fog-maintenance.md#renew-the-report-certificate) if `kind` is `report_chain`. For `tls_server`, replace the files that `fog.toml` names. Renew other kinds as on any server.",
+      todo: RENEWAL,
     },
     {
       name: "CertificateExpiryImminent",
@@ -46,7 +61,7 @@ export const expiryAlerts: AlertGroup = {
       name: "CollateralExpiresSoon",
       ...expiresWithin("collateral", "warning"),
       summary: `The attestation collateral ({{ $labels.source }}) of {{ $labels.instance }} has less than ${EXPIRY_DAYS.collateral.warning} days left`,
-      todo: "If `EvidenceIsOld` is also firing, resolve that alert first. Otherwise, the collateral service (`--pccs-url`) is returning old documents: check that it can reach Intel, and refresh its cache. The server requests collateral every 18 hours.",
+      todo: "If `EvidenceIsOld` is also firing, resolve that alert first. Otherwise, the collateral service (`--pccs-url`) is returning old documents: check that it can reach Intel, and refresh its cache. The server requests collateral every 18 hours, and renewal is then automatic, also for the published Fog report.",
     },
     {
       name: "CollateralExpiryImminent",

@@ -1,12 +1,12 @@
 import { toYaml } from "../yaml.ts";
-import { alertPages, alertRules } from "./alerts.ts";
+import { alertRules } from "./alerts.ts";
 import { grafanaDashboard } from "./dashboard.ts";
 import { DASHBOARDS } from "./dashboards.ts";
 import { scrapeConfig } from "./scrape-config.ts";
 
 const DIRECTORY = "deploy/monitoring";
 
-/** Returns the Prometheus and Grafana files and the alert runbook, keyed by their paths in the repository. */
+/** Returns the Prometheus and Grafana files, keyed by their paths in the repository. */
 export function monitoringFiles(): ReadonlyMap<string, string> {
   return new Map([
     [`${DIRECTORY}/prometheus.yaml`, toYaml(scrapeConfig())],
@@ -18,6 +18,5 @@ export function monitoringFiles(): ReadonlyMap<string, string> {
           `${JSON.stringify(grafanaDashboard(dashboard), undefined, 2)}\n`,
         ] as const,
     ),
-    ...alertPages(),
   ]);
 }

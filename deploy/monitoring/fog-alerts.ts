@@ -17,7 +17,7 @@ import {
   TAKEOVER_METRIC,
   TAKEOVER_OBSTACLES,
 } from "@mobilecoin-ts/operations/health";
-import { type AlertGroup, capitalize } from "./alert.ts";
+import { type Alert, type AlertGroup, capitalize } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
 const ingest = (op: string, labels = "") => `fog_ingest_gauge{op="${op}"${labels}}`;
@@ -57,6 +57,9 @@ const OBSTACLE_TABLE = [
   ),
 ].join("\n");
 
+const UNCOUNTED_HOLDERS =
+  "The rule cannot count a key's holders while a server of the reference is running, so use `mobilecoin doctor` then.";
+
 export const fogAlerts: AlertGroup = {
   name: "fog",
   title: "Fog",
@@ -64,15 +67,15 @@ export const fogAlerts: AlertGroup = {
     {
       ...declareAlert("NoIngestServerIsActive"),
       fogHostTodo:
-        "A host with the key normally takes over within 30 seconds. Start any stopped host. If all key holders are lost, [recover from the loss of every host](fog-recovery.md#recover-from-the-loss-of-every-host).",
-      todo: "If `NoIngressKeyIsPublished` is firing, resolve it. Otherwise, [fail over](fog-recovery.md#fail-over-an-ingest-server). With `--automatic-failover`, the backup is backing off or has an [obstacle](#noingestbackup). If it lacks the key, restart the server that was active, with its state file.",
+        "A host with the key normally takes over within 30 seconds. Start any stopped host. If all key holders are lost, [recover from the loss of every host](../operators/fog-recovery.md#recover-from-the-loss-of-every-host).",
+      todo: "If `NoIngressKeyIsPublished` is firing, resolve it. Otherwise, [fail over](../operators/fog-recovery.md#fail-over-an-ingest-server). With `--automatic-failover`, the backup is backing off or has an [obstacle](#noingestbackup). If it lacks the key, restart the server that was active, with its state file.",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
     },
     {
       ...declareAlert("NoIngressKeyIsPublished"),
       fogHostTodo:
-        "If the database was restored, or a restore was interrupted, [resume Fog](fog-recovery.md#resume-fog).",
-      todo: "This is expected only if you are shutting down Fog, so first find out who retired the key. To resume with it, run `mobilecoin fog-ingest-client --uri URI unretire` and then `activate`, with the URI of a server that holds it. `get-ingress-public-key-records --include-retired --include-lost` lists the keys. If no server holds one, [bring up a cluster](deployment-fog.md#bring-up-an-ingest-cluster) with a new key.",
+        "If the database was restored, or a restore was interrupted, [resume Fog](../operators/fog-recovery.md#resume-fog).",
+      todo: "This is expected only if you are shutting down Fog, so first find out who retired the key. To resume with it, run `mobilecoin fog-ingest-client --uri URI unretire` and then `activate`, with the URI of a server that holds it. `get-ingress-public-key-records --include-retired --include-lost` lists the keys. If no server holds one, [bring up a cluster](../operators/deployment-fog.md#bring-up-an-ingest-cluster) with a new key.",
       example: { 'fog_ingest_publishable_keys{instance="a"}': "0x30" },
     },
     {
@@ -82,8 +85,8 @@ export const fogAlerts: AlertGroup = {
       severity: "warning",
       summary: "{{ $value }} ingest servers are active at the same time",
       fogHostTodo:
-        "Give every host the same `database` in `fog.toml`, and [restart](fog-maintenance.md#restart-a-host) those that you change.",
-      todo: "Stop all but one active server, unless you are [rotating the key](deployment-fog.md#rotate-the-ingress-key).",
+        "Give every host the same `database` in `fog.toml`, and [restart](../operators/fog-maintenance.md#restart-a-host) those that you change.",
+      todo: "Stop all but one active server, unless you are [rotating the key](../operators/deployment-fog.md#rotate-the-ingress-key).",
       example: {
         [ingest("mode_is_active", ',instance="a"')]: "1x30",
         [ingest("mode_is_active", ',instance="b"')]: "1x30",
@@ -95,7 +98,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "critical",
       summary: "No ingest server holds the published ingress key {{ $labels.ingress_key }}",
-      todo: "Users see no new payments. Stop any rollout, and keep all state files and host directories. Start a server that held the key, with its previous release and on the same machine. If that is impossible, [recover from the loss of every host](fog-recovery.md#recover-from-the-loss-of-every-host) or, with separate servers, [from the lost key](fog-recovery.md#recover-from-a-lost-key).",
+      todo: `Users see no new payments. Stop any rollout, and keep all state files and host directories. Start a server that held the key, with its previous release and on the same machine. If that is impossible, [recover from the loss of every host](../operators/fog-recovery.md#recover-from-the-loss-of-every-host) or, with separate servers, [from the lost key](../operators/fog-recovery.md#recover-from-a-lost-key). ${UNCOUNTED_HOLDERS}`,
       example: {
         'fog_ingest_key_held{instance="a",ingress_key="01"}': "0x30",
         'fog_ingest_key_held{instance="a",ingress_key="02"}': "1x30",
@@ -105,8 +108,8 @@ export const fogAlerts: AlertGroup = {
       ...declareAlert("NoIngestBackup"),
       details: TAKEOVER_REASONS,
       fogHostTodo:
-        "First make sure that your public URL leads to a surviving host, and do not restart the host that is scanning. Start the missing host. If its machine is lost, [add a machine with the playbook](fog-recovery.md#add-a-machine) or, if you installed it by hand, [replace the host](fog-recovery.md#replace-one-host). If there is only one host, [add a second](fog-quick-start.md#add-a-second-host).",
-      todo: `Do not restart or update a key's only holder, because the key could be lost. The summary lists each responding server's reason. If it lists only the \`active\` one, start the server that is down, or [add a backup](deployment-fog.md#add-a-backup) immediately.\n\n${OBSTACLE_TABLE}`,
+        "First make sure that your public URL leads to a surviving host, and do not restart the host that is scanning. Start the missing host. If its machine is lost, [add a machine with the playbook](../operators/fog-recovery.md#add-a-machine) or, if you installed it by hand, [replace the host](../operators/fog-recovery.md#replace-one-host). A single host always raises this alert, so [add a second](../operators/fog-quick-start.md#add-a-second-host).",
+      todo: `Do not restart or update a key's only holder, because the key could be lost. The summary lists each responding server's reason. If it lists only the \`active\` one, start the server that is down, or [add a backup](../operators/deployment-fog.md#add-a-backup) immediately.\n\n${OBSTACLE_TABLE}\n\n${UNCOUNTED_HOLDERS} A backup that lacks \`${TAKEOVER_METRIC}\` counts if it holds the key.`,
       example: {
         [ingest("mode_is_idle", ',instance="b"')]: "1x30",
         'fog_ingest_key_held{instance="a",ingress_key="01"}': "1x30",
@@ -120,7 +123,7 @@ export const fogAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "Ingest created {{ $value }} invocations within a week, and phones will query each one forever",
-      todo: "Find out whether the active ingest server keeps restarting, failing over, failing to store blocks or filling its user table, and [keep invocations rare](../sdk/phone-sdks.md#invocations). The alert clears a week after the extra invocations.",
+      todo: "Find out whether the active ingest server keeps restarting, failing over, failing to store blocks or filling its user table, and [keep invocations rare](../operators/serve-phone-sdks.md#invocations). The alert clears a week after the extra invocations.",
       example: { [ingest("invocation_count", ',instance="a"')]: "2x3 6x30" },
     },
     {
@@ -138,8 +141,8 @@ export const fogAlerts: AlertGroup = {
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use the recovery database",
       fogHostTodo:
-        "Your users see no new payments, and can send or receive them only until [the last report](fog.md#reports-without-the-database) expires. [Check the database](fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](fog-recovery.md#promote-a-standby) or restore a backup, [from the archive](fog-recovery.md#restore-from-the-archive) or [without one](fog-recovery.md#restore-without-an-archive).",
-      todo: "The log has the [reason](postgresql.md#troubleshooting). Start PostgreSQL, or [promote a standby](fog-recovery.md#promote-a-standby). Only if every copy is permanently lost, restore a backup, [from the archive](fog-recovery.md#restore-from-the-archive) or [without one](fog-recovery.md#restore-without-an-archive). Your users cannot be paid until the servers reconnect, which is automatic.",
+        "Your users see no new payments, and can send or receive them only until [the last report](../operators/fog.md#reports-without-the-database) expires. [Check the database](../operators/fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](../operators/fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](../operators/fog-recovery.md#promote-a-standby) or restore a backup, [from the archive](../operators/fog-recovery.md#restore-from-the-archive) or [without one](../operators/fog-recovery.md#restore-without-an-archive).",
+      todo: "The log has the [reason](../operators/postgresql.md#troubleshooting). Start PostgreSQL, or [promote a standby](../operators/fog-recovery.md#promote-a-standby). Only if every copy is permanently lost, restore a backup, [from the archive](../operators/fog-recovery.md#restore-from-the-archive) or [without one](../operators/fog-recovery.md#restore-without-an-archive). Your users cannot be paid until the servers reconnect, which is automatic.",
       example: { 'fog_recovery_db_reachable{instance="a"}': "0x30" },
     },
     {
@@ -148,7 +151,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "warning",
       summary: "{{ $labels.instance }} lost a connection to the recovery database",
-      todo: "The server reconnects automatically. Unless PostgreSQL or PgBouncer restarted or failed over, [look up the logged reason](postgresql.md#troubleshooting).",
+      todo: "The server reconnects automatically. Unless PostgreSQL or PgBouncer restarted or failed over, [look up the logged reason](../operators/postgresql.md#troubleshooting).",
       example: { 'fog_recovery_db_connections_lost{instance="a"}': "0+1x30" },
     },
     {
@@ -158,7 +161,7 @@ export const fogAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "{{ $labels.instance }} reports that a database failover could make phones count a payment twice",
-      todo: "Run `mobilecoin doctor` with the server's `DATABASE_URL` to find the reason, and correct the [replication settings](postgresql.md#replication).",
+      todo: "Run `mobilecoin doctor` with the server's `DATABASE_URL` to find the reason, and correct the [replication settings](../operators/postgresql.md#replication).",
       example: { 'fog_recovery_db_replication_unsafe{instance="a"}': "1x30" },
     },
     {
@@ -168,7 +171,7 @@ export const fogAlerts: AlertGroup = {
       severity: "critical",
       summary:
         "{{ $labels.instance }} reports that a database standby{{ if $labels.slot }} on replication slot {{ $labels.slot }}{{ end }} is behind, so users see no new payments",
-      todo: "Start the standby, or [remove it](postgresql.md#if-a-standby-is-down). Do not restart view or report servers until then. If the alert names no slot, run `mobilecoin doctor` with the server's `DATABASE_URL` to identify the standby. With Patroni or CloudNativePG, [change their default settings](postgresql.md#patroni), which keep a dead member's slot.",
+      todo: "Start the standby, or [remove it](../operators/postgresql.md#if-a-standby-is-down). Do not restart view or report servers until then. If the alert names no slot, run `mobilecoin doctor` with the server's `DATABASE_URL` to identify the standby. With Patroni or CloudNativePG, [change their default settings](../operators/postgresql.md#patroni), which keep a dead member's slot.",
       example: {
         'fog_recovery_db_replication_wait_seconds{instance="a"}': "60+60x30",
         'fog_recovery_db_slot_wait_seconds{instance="a",slot="db_3"}': "60+60x30",
@@ -186,12 +189,12 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "warning",
       summary: "The recovery database lost blocks that {{ $labels.instance }} had stored",
-      todo: "After a restore or a failover, [resume Fog](fog-recovery.md#resume-fog), or [check the separate servers](fog-recovery.md#check-the-keys-of-separate-servers). Otherwise, check that `DATABASE_URL` leads to a single primary.",
+      todo: "After a restore or a failover, [resume Fog](../operators/fog-recovery.md#resume-fog), or [check the separate servers](../operators/fog-recovery.md#check-the-keys-of-separate-servers). Otherwise, check that `DATABASE_URL` leads to a single primary.",
       example: { 'fog_ingest{op="blocks_lost_count",instance="a"}': "0x5 2x30" },
     },
     {
       ...declareAlert("RecoveryDatabaseArchivingFails"),
-      todo: "Fog still works, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](fog-recovery.md#archive-continuously) responds, and is mounted, writable and not full. If you used the playbook, and the storage was emptied or restored from an older copy, [run the playbook](fog-recovery.md#if-the-storage-is-empty-or-the-record-is-missing). If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success.",
+      todo: "Fog still works, and neither `/health` nor failover is affected, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](../operators/fog-recovery.md#archive-continuously) responds, and is mounted, writable and not full. If you used the playbook, and the storage was emptied or restored from an older copy, [run the playbook](../operators/fog-recovery.md#if-the-storage-is-empty-or-the-record-is-missing). If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success. `fog status` reports the problem without the alert's delay.",
       example: {
         'fog_recovery_db_archiving_failing{instance="a",part="ingest"}': "1x30",
         'fog_recovery_db_archiving_failing{instance="a",part="view"}': "1x30",
@@ -239,7 +242,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("LastBlockRangeEndsSoon"),
-      todo: `[Add a store](deployment-fog.md#shard-by-block-range) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
+      todo: `[Add a store](../operators/deployment-fog.md#shard-by-block-range) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
       example: {
         'chain_source_blocks{instance="r",role="fog-view-router"}': "380x30",
         'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
@@ -247,7 +250,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("LastBlockRangeHasEnded"),
-      todo: "No store of this router covers the latest blocks. [Add a store](deployment-fog.md#shard-by-block-range) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
+      todo: "No store of this router covers the latest blocks. [Add a store](../operators/deployment-fog.md#shard-by-block-range) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
       example: {
         'chain_source_blocks{instance="r",role="fog-view-router"}': "401x30",
         'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
@@ -259,7 +262,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes",
-      todo: "This is normal at startup. If it persists, check the CPU load, and [add shards](deployment-fog.md#shard-by-block-range), which requires the [separate servers](deployment-fog.md#move-from-fog-run).",
+      todo: "This is normal at startup. If it persists, check the CPU load, and [add shards](../operators/deployment-fog.md#shard-by-block-range), which requires the [separate servers](../operators/deployment-fog.md#move-from-fog-run).",
       example: { [view("db_fetcher_num_queued_records", ',instance="v"')]: "500x40" },
     },
     {
@@ -275,8 +278,9 @@ export const fogAlerts: AlertGroup = {
       severity: "warning",
       summary: "{{ $labels.instance }} has used {{ $value | humanizePercentage }} of its capacity",
       details: "{{ if $labels.map }} for outputs (--oblivious-outputs){{ end }}",
-      fogHostTodo: "Upgrade the host, so that its maps [grow automatically](fog-configuration.md#memory).",
-      todo: 'A full store stops loading blocks. Start a replacement with a larger `--omap-capacity` and enough memory, or [add a shard](deployment-fog.md#shard-by-block-range). If the label is `map="outputs"`, [raise `--oblivious-outputs`](deployment-fog.md#grow-the-output-map) instead, because that map holds the whole ledger. A store that has loaded its entire range does not raise this alert.',
+      fogHostTodo:
+        "Upgrade the host, so that its maps [grow automatically](../operators/fog-sizing.md#memory).",
+      todo: 'A full store stops loading blocks. Start a replacement with a larger `--omap-capacity` and enough memory, or [add a shard](../operators/deployment-fog.md#shard-by-block-range). If the label is `map="outputs"`, [raise `--oblivious-outputs`](../operators/deployment-fog.md#grow-the-output-map) instead, because that map holds the whole ledger. A store that has loaded its entire range does not raise this alert.',
       example: {
         [view("map_entries", ',instance="v"')]: "900x30",
         [view("map_capacity", ',instance="v"')]: "1000x30",
@@ -302,7 +306,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "15m",
       severity: "warning",
       summary: "{{ $labels.instance }} can enlarge its maps for only about {{ $value }} more days",
-      todo: "A host of `mobilecoin fog` is approaching the [limit of its memory or of a manifest](fog-configuration.md#memory), at which its wallets can no longer sync. Add memory, and [restart the hosts](fog-maintenance.md#restart-a-host) one at a time. A larger manifest is a [new set of enclaves](sgx.md#sign-a-new-set), which wallets must trust first. Near the [output limit](fog-configuration.md#oblivious-outputs), [move to the separate servers](deployment-fog.md#move-from-fog-run).",
+      todo: "A host of `mobilecoin fog` is less than 30 days from the [limit of its memory or of a manifest](../operators/fog-sizing.md#memory), at which its wallets can no longer sync. Add memory, and [restart the hosts](../operators/fog-maintenance.md#restart-a-host) one at a time. A larger manifest is a [new set of enclaves](../operators/sgx.md#sign-a-new-set), which wallets must trust first. Near the [output limit](../operators/fog-sizing.md#oblivious-outputs), [move to the separate servers](../operators/deployment-fog.md#move-from-fog-run).",
       example: { [`${DAYS_UNTIL_FULL_METRIC}{instance="h",part="ledger"}`]: "29x30" },
       counterexample: { [`${DAYS_UNTIL_FULL_METRIC}{instance="h",part="ledger"}`]: "30x30" },
     },
@@ -313,7 +317,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "30m",
       severity: "warning",
       summary: "{{ $labels.instance }} has the Fog's root key, which no backup includes",
-      todo: "Anyone who steals the key can impersonate your Fog. If the machine is lost with the only copy, every user needs a new address within a year. [Secure the keys](fog-go-live.md#secure-the-keys), so that `certificates/root.key` is no longer in the host's directory. A [renewal](fog-maintenance.md#renew-the-report-certificate) can read the key from a drive.",
+      todo: "Anyone who steals the key can impersonate your Fog. If the machine is lost with the only copy, every user needs a new address within a year. [Secure the keys](../operators/fog-go-live.md#secure-the-keys), so that `certificates/root.key` is no longer in the host's directory. A [renewal](../operators/fog-maintenance.md#renew-the-report-certificate) can read the key from a drive.",
       example: { [`${ROOT_KEY_METRIC}{instance="h"}`]: "1x40" },
       counterexample: { [`${ROOT_KEY_METRIC}{instance="h"}`]: "0x5 1x20 0x15" },
     },
@@ -329,7 +333,7 @@ export const fogAlerts: AlertGroup = {
       details:
         "{{ if $labels.map }}, because its output map accepts no more outputs (--oblivious-outputs){{ end }}",
       fogHostTodo: "This host's wallets cannot sync. Follow [`FogHostCannotGrow`](#foghostcannotgrow).",
-      todo: 'The `Failed adding` log message shows whether the map is full or a record was invalid. Without a ready replica, users see no payments from the start of a view store\'s range, and a key image store fails every sync. Restart it with a larger `--omap-capacity`, or [split its range](deployment-fog.md#shard-by-block-range). If the label is `map="outputs"`, wallets can neither sync nor pay, and replicas fill up at the same block, so [raise `--oblivious-outputs`](deployment-fog.md#grow-the-output-map).',
+      todo: 'The `Failed adding` log message shows whether the map is full or a record was invalid. Without a ready replica, users see no payments from the start of a view store\'s range, and a key image store fails every sync. Restart it with a larger `--omap-capacity`, or [split its range](../operators/deployment-fog.md#shard-by-block-range). If the label is `map="outputs"`, wallets can neither sync nor pay, and replicas fill up at the same block, so [raise `--oblivious-outputs`](../operators/deployment-fog.md#grow-the-output-map).',
       example: {
         [view("loading_has_stopped", ',instance="v"')]: "1x30",
         [fogLedger("loading_has_stopped")]: "0x30",
@@ -353,7 +357,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "15m",
       severity: "warning",
       summary: "The overseer {{ $labels.instance }} is disabled, so ingest does not fail over automatically",
-      todo: "This is expected during key rotation. Otherwise, it has restarted or logged a problem. Resolve that, and [enable it](fog.md#overseer).",
+      todo: "This is expected during key rotation. Otherwise, it has restarted or logged a problem. Resolve that, and [enable it](cli/fog-overseer.md).",
       example: { 'fog_overseer_enabled{instance="o"}': "0x40" },
       counterexample: { 'fog_overseer_enabled{instance="o"}': "0x5 1x35" },
     },
@@ -363,8 +367,17 @@ export const fogAlerts: AlertGroup = {
       lasting: "2m",
       severity: "warning",
       summary: "An ingest server is not responding to the overseer, so automatic failover is suspended",
-      todo: "The overseer's log identifies the server. Repair it, or remove it from `--ingest-cluster-uris` and restart and [enable the overseer](fog.md#overseer).",
+      todo: "The overseer's log identifies the server. Repair it, or remove it from `--ingest-cluster-uris` and restart and [enable the overseer](cli/fog-overseer.md).",
       example: { 'fog_overseer{op="unresponsive_node_count",instance="o"}': "0+12x30" },
     },
   ],
+};
+
+/** The runbook entry for the alert that `deploy/fog/backup.cron` sends directly to Alertmanager. */
+export const BACKUP_ALERT: Omit<Alert, "when" | "example"> = {
+  name: "FogBackupFailed",
+  lasting: "0m",
+  severity: "warning",
+  summary: "The database's weekly backup or its hourly archive check has failed",
+  todo: "Check that the backup storage is mounted and not full, and [run the job manually](../operators/fog-recovery.md#archive-continuously) to see the error. The alert stays active until that job succeeds, and can take about an hour to clear after a manual run.",
 };

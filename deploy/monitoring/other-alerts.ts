@@ -3,7 +3,7 @@ import type { AlertGroup } from "./alert.ts";
 import { declareAlert } from "./declared-alert.ts";
 
 const CHANGE_ARCHIVES =
-  "Run `mobilecoin fog status`, and check that the host can reach the network's nodes and archives. To use other archives, set `archives` in each host's `fog.toml`. Then change `fog_archives` and [run the playbook again](fog-go-live.md#run-the-playbook-again) or, if you installed Fog by hand, [restart the hosts](fog-maintenance.md#restart-a-host).";
+  "Run `mobilecoin fog status`, and check that the host can reach the network's nodes and archives. To use other archives, set `archives` in each host's `fog.toml`. Then change `fog_archives` and [run the playbook again](../operators/fog-go-live.md#run-the-playbook-again) or, if you installed Fog by hand, [restart the hosts](../operators/fog-maintenance.md#restart-a-host).";
 
 export const archiveAlerts: AlertGroup = {
   name: "archives",
@@ -17,12 +17,12 @@ export const archiveAlerts: AlertGroup = {
       summary:
         "{{ $labels.instance }} cannot follow the ledger ({{ $labels.cause }}), so it misses new blocks",
       fogHostTodo: CHANGE_ARCHIVES,
-      todo: "The log names the peers or archives. See [A ledger copy is stalled](archives.md#a-ledger-copy-is-stalled).",
+      todo: "The log names the peers or archives. See [A ledger copy is stalled](../operators/archives.md#a-ledger-copy-is-stalled).",
       example: { 'ledger_sync_stalled{instance="s",cause="noQuorum"}': "1x30" },
     },
     {
       ...declareAlert("LedgerSyncIsBehind"),
-      todo: "Wait if the log shows a [long sync](archives.md#the-first-sync). Otherwise, check its peers, archives and disk.",
+      todo: "Wait if the log shows a [long sync](../operators/archives.md#the-first-sync). Otherwise, check its peers, archives and disk.",
       example: {
         'chain_source_blocks{instance="a",role="ledger-sync"}': "100+1x30",
         'chain_served_blocks{instance="a",role="ledger-sync"}': "90x30",
@@ -34,12 +34,12 @@ export const archiveAlerts: AlertGroup = {
       lasting: "15m",
       severity: "warning",
       summary: "{{ $labels.instance }} is getting no response from the node {{ $labels.peer }}",
-      todo: "The [quorum](archives.md#the-quorum) tolerates one failure fewer. Check the route and notify the node's operator, or replace a retired node.",
+      todo: "The [quorum](../operators/archives.md#the-quorum) tolerates one failure fewer. Check the route and notify the node's operator, or replace a retired node.",
       example: { 'ledger_sync_peer_up{instance="s",peer="node1:443"}': "0x30" },
     },
     {
       ...declareAlert("ArchiveIsBehind"),
-      todo: "Check the log for errors from the destination, such as expired credentials. If the archive is lost, [restore it](archives.md#restore-an-archive), because lagging nodes and ledger copies need it.",
+      todo: "Check the log for errors from the destination, such as expired credentials. If the archive is lost, [restore it](../operators/archives.md#restore-an-archive), because lagging nodes and ledger copies need it.",
       example: {
         'ledger_db_gauge{op="num_blocks",instance="d",db_path="/l"}': "100+1x30",
         'ledger_distribution_gauge{op="published_blocks",instance="d"}': "90x30",
@@ -47,7 +47,7 @@ export const archiveAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ArchiveCannotBeRead"),
-      todo: "Send the logged reason to the archive's operator, who can [restore it](archives.md#restore-an-archive). Meanwhile, blocks that only this node signed have no timestamps.",
+      todo: "Send the logged reason to the archive's operator, who can [restore it](../operators/archives.md#restore-an-archive). Meanwhile, blocks that only this node signed have no timestamps.",
       example: {
         'watcher_peer_gauge{op="is_readable",instance="w",remote_responder_id="https://one/"}': "0x30",
       },
@@ -84,7 +84,7 @@ export const archiveAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ArchivesHaveTwoChains"),
-      todo: "Stop accepting payments, and run `mobilecoin watcher report --watcher-db DIRECTORY` to list the blocks and archives. Check that every source belongs to this network. If so, contact the other operators, and follow [Recover from a fork](restarts.md#recover-from-a-fork). The record survives a restart, so once the archives agree again, start the watcher with a new database and keep the old one as evidence.",
+      todo: "Stop accepting payments, and run `mobilecoin watcher report --watcher-db DIRECTORY` to list the blocks and archives. Check that every source belongs to this network. If so, contact the other operators, and follow [Recover from a fork](../operators/restarts.md#recover-from-a-fork). The record survives a restart, so once the archives agree again, start the watcher with a new database and keep the old one as evidence.",
       example: { 'watcher_gauge{op="has_block_mismatch",instance="w"}': "1x30" },
     },
   ],
@@ -133,7 +133,7 @@ export const walletAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "The wallet service {{ $labels.instance }} has new outputs that may be either deposits or change",
-      todo: "Sync key images if the account is view-only, then [review the remaining entries](../wallet-service/deposits.md#uncertain-entries).",
+      todo: "Sync key images if the account is view-only, then [review the remaining entries](../wallet-service/deposits.md#uncertain-entries). Most `ambiguous` entries are change or merges from software that writes no memos, so enable memos there.",
       example: { 'wallet_service_uncertain_deposits{instance="s"}': "0x2 1x40" },
     },
     {
@@ -180,7 +180,7 @@ export const walletAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "The wallet service {{ $labels.instance }} is getting no response from nodes or archives",
-      todo: "Check that they are reachable from the service's machine; `mobilecoin doctor` with the service's URL names those that are not. Do not add peers as a quick fix: the [quorum](archives.md#the-quorum) grows with the number of peers, and each peer gets a vote on which blocks are valid. Adding archives with `--tx-source-url` is always safe.",
+      todo: "Check that they are reachable from the service's machine; `mobilecoin doctor` with the service's URL names those that are not. Do not add peers as a quick fix: the [quorum](../operators/archives.md#the-quorum) grows with the number of peers, and each peer gets a vote on which blocks are valid. Adding archives with `--tx-source-url` is always safe.",
       example: { 'wallet_service_network_failures_total{instance="s"}': "0+5x40" },
     },
     {
@@ -215,7 +215,7 @@ export const explorerAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ExplorerLedgerStandsStill"),
-      todo: "The process that writes to the `--ledger-db` directory has stopped, or is in a [long sync](archives.md#the-first-sync). If its log shows progress, wait. Otherwise, restart `ledger-sync` or the consensus node.",
+      todo: "The process that writes to the `--ledger-db` directory has stopped, or is in a [long sync](../operators/archives.md#the-first-sync). If its log shows progress, wait. Otherwise, restart `ledger-sync` or the consensus node.",
       example: {
         'ledger_db_gauge{op="num_blocks",instance="a"}': "100+1x40",
         'explorer_ledger_blocks{instance="e"}': "80x40",

@@ -29,8 +29,8 @@ export const serverAlerts: AlertGroup = {
       summary: "{{ $labels.job }} {{ $labels.instance }} is not responding to Prometheus",
       details: "{{ with $labels.part }} for its {{ . }} part, which is down or keeps restarting{{ end }}",
       fogHostTodo:
-        "A `part` label names the [failing part](monitoring.md#fog-hosts). If a machine is lost and you used the playbook, [add a machine](fog-recovery.md#add-a-machine), or if it ran the database, [continue on the second machine](fog-recovery.md#continue-on-the-second-machine). If you installed it by hand, [replace the host](fog-recovery.md#replace-one-host), or [recover from the loss of every host](fog-recovery.md#recover-from-the-loss-of-every-host).",
-      todo: "If a **validator has lost its disk or its machine**, do not just start it, because it could contradict its lost votes. Follow [Restore a node](restarts.md#restore-a-node). For other lost data, see the [emergency tasks](README.md#emergency).\n\nIf the data is intact, run `mobilecoin doctor` with the admin port on the server's machine. Restart a stopped or frozen process after checking its log, memory and disk. If it responds, check the scrape address and the firewall. An ingest server [does not raise this alert](monitoring.md#ingest-failover) while another is active with its key.",
+        "A `part` label names a part that is down, returns no metrics, or has restarted three times in ten minutes. If a host dies while another is ready and scans with its key, only [`NoIngestBackup`](fog-alerts.md#noingestbackup) fires, unless a third host could take over. This alert then follows after a week, or after a key rotation.\n\nIf a machine is lost and you used the playbook, [add a machine](../operators/fog-recovery.md#add-a-machine), or if it ran the database, [continue on the second machine](../operators/fog-recovery.md#continue-on-the-second-machine). If you installed it by hand, [replace the host](../operators/fog-recovery.md#replace-one-host), or [recover from the loss of every host](../operators/fog-recovery.md#recover-from-the-loss-of-every-host).",
+      todo: "If a **validator has lost its disk or its machine**, do not just start it, because it could contradict its lost votes. Follow [Restore a node](../operators/restarts.md#restore-a-node). For other lost data, see the [emergency tasks](../operators/README.md#emergency).\n\nIf the data is intact, run `mobilecoin doctor` with the admin port on the server's machine. Restart a stopped or frozen process after checking its log, memory and disk. If it responds, check the scrape address and the firewall.\n\nFor up to a week, a dead ingest server that exported `fog_ingest_key_held` raises neither this alert nor `ServerIsMissing` while another server is active with its key. [`NoIngestBackup`](fog-alerts.md#noingestbackup) warns instead. The exception includes the server's sidecars in the Helm chart, if their `service` label is the Service's name. It excludes a target that also ran Fog view, ledger or report.",
       example: { 'up{job="consensus",instance="a"}': "0x30", ...listPod("b", "1x5 stale", "1x5 0x30") },
       exampleLabels: ['instance="a"', 'instance="b"'],
       counterexample: {
@@ -46,7 +46,7 @@ export const serverAlerts: AlertGroup = {
       severity: "critical",
       summary: "A server has disappeared from Prometheus's targets",
       details: ": {{ $value }} missing from {{ or $labels.app $labels.service $labels.job }}",
-      todo: "A deleted or Pending pod leaves [fewer targets than usual](monitoring.md#a-shared-prometheus), so run `kubectl get pods` and `kubectl get events`. If a validator has lost its volume, [restore it](restarts.md#restore-a-node). The alert lasts up to a day, so silence it for 25 hours after an intended removal or relabeling.",
+      todo: "A deleted or Pending pod leaves fewer targets than usual, so run `kubectl get pods` and `kubectl get events`. If a validator has lost its volume, [restore it](../operators/restarts.md#restore-a-node). The alert lasts up to a day, so silence it for 25 hours after an intended removal or relabeling.\n\nThe rule counts the servers with the same `network`, `job`, `namespace`, `app` and `service` labels. It expects the highest count that lasted for 10 to 15 minutes in the last day.",
       example: { ...listPod("a", "1x40"), ...listPod("b", "1x20 stale"), 'up{app="fog-view"}': "1x20 stale" },
       exampleLabels: ['app=""', 'app="fog-view"'],
       counterexample: {
@@ -59,12 +59,12 @@ export const serverAlerts: AlertGroup = {
     },
     {
       ...declareAlert("ServerIsNotReady"),
-      todo: "A first sync or load can take hours, so wait if the log shows progress, and send no traffic yet. Otherwise, look up the [reason](fog.md#readiness).",
+      todo: "A first sync or load can take hours, so wait if the log shows progress, and send no traffic yet. Otherwise, look up the [reason](metrics.md#readiness).",
       example: { 'chain_not_ready{instance="a",role="fog-ledger",reason="firstSync"}': "1x30" },
     },
     {
       ...declareAlert("ServerCannotAnswer"),
-      todo: "Look up the [reason](fog.md#readiness). Restart the server only to correct an option, such as its capacity, because it otherwise recovers automatically. If every replica is affected, wallets cannot sync.",
+      todo: "Look up the [reason](metrics.md#readiness). Restart the server only to correct an option, such as its capacity, because it otherwise recovers automatically. If every replica is affected, wallets cannot sync.",
       example: { 'chain_not_ready{instance="a",role="fog-view-router",reason="storesUnavailable"}': "1x30" },
     },
     {
@@ -87,7 +87,7 @@ export const serverAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "{{ $labels.job }} {{ $labels.instance }} is using {{ $value | humanizePercentage }} of its open-file limit",
-      todo: "Raise `LimitNOFILE` or `ulimit -n`, or find the source of the connections with `ss -tn`. While it is at the limit, the server rejects clients and Prometheus.",
+      todo: "Raise `LimitNOFILE` or `ulimit -n`, or find the source of the connections with `ss -tn`. While it is at the limit, the server rejects clients and Prometheus.\n\nThe alert fires above 80% of the limit. Above 90%, the server closes the oldest connections that have sent nothing, which otherwise last up to 20 seconds.",
       example: {
         ...listPod("a", "1x30"),
         'process_open_fds{instance="a"}': "900x30",
@@ -105,7 +105,7 @@ export const serverAlerts: AlertGroup = {
       severity: "warning",
       summary:
         "The disk that holds {{ $labels.path }} on {{ $labels.instance }} has {{ $value | humanizePercentage }} of its space left",
-      todo: "Free space or enlarge the volume before [writes fail](monitoring.md#open-files-and-disk-space).",
+      todo: "Less than 10% of the disk is free, so free some space or enlarge the volume. On a full disk, a consensus node exits with its ledger intact, whereas ledger sync and distribution retry.",
       example: {
         'disk_available_bytes{instance="a",path="/data"}': "5x30",
         'disk_size_bytes{instance="a",path="/data"}': "100x30",

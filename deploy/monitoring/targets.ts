@@ -1,4 +1,7 @@
-/** The queries that find our servers among the targets of a Prometheus that also scrapes other programs. */
+/**
+ * The queries that find our servers among the targets of a Prometheus that also scrapes other programs. Another program
+ * with a common name, such as `consensus`, matches only if it has not responded for 30 days or has never done so.
+ */
 
 /** Every server exports one of these metrics. The devnet's and the reference's servers lack the first one. */
 const OUR_METRICS =

@@ -10,7 +10,7 @@ export const walletStandbyAlerts: AlertGroup = {
       lasting: "1m",
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use its wallet database",
-      todo: "The service's log gives the reason. See [PostgreSQL](postgresql.md#troubleshooting). The service cannot serve or take over until the database is reachable, and then recovers automatically.",
+      todo: "The service's log gives the reason. See [PostgreSQL](../operators/postgresql.md#troubleshooting). The service cannot serve or take over until the database is reachable, and then recovers automatically.",
       example: { 'wallet_service_database_up{instance="w"}': "0x30" },
     },
     {

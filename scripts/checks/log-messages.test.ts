@@ -2,19 +2,24 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { FOG_LOG_MESSAGES } from "../../deploy/monitoring/fog-log-messages.ts";
+import { LOG_MESSAGES } from "../../deploy/monitoring/log-messages.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The source files of the servers' log messages. */
 const SOURCES = ["packages/{fog,node,wallet}/*/src/**/*.ts", "{apps/cli,packages/operations}/src/**/*.ts"];
 
-const PAGES = ["docs/operators/alerts.md", "docs/operators/fog-alerts.md"];
+/** The messages that the runbooks list with a remedy. */
+const LISTED = [...LOG_MESSAGES, ...FOG_LOG_MESSAGES].flatMap(({ entries }) =>
+  entries.flatMap(({ messages }) => messages),
+);
 
 /** The manual lists only the start of longer messages. */
 const SHOWN_LENGTH = 50;
 
 /** Matches a message that ends with an instruction, which the manual need not repeat. */
-const STATES_FIX = /; (?:raise|renew|restart|run) /;
+const STATES_FIX = /; (?:add|check|compare|find|free|raise|renew|replace|restart|run) /;
 
 const CALL = /(?:\.(?:warn|error|fatal)|#insist)\(/g;
 
@@ -41,13 +46,20 @@ function endOfCall(source: string, start: number): number {
   return end;
 }
 
-test("the manual lists every server log message that does not state its fix", () => {
-  const manual = PAGES.map((page) => readFileSync(join(root, page), "utf8")).join("\n");
-  const messages = globSync(SOURCES, { cwd: root })
-    .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => !/\.test\.ts$|\/testing\//.test(path))
-    .flatMap((path) => messagesIn(readFileSync(join(root, path), "utf8")));
+const sources = globSync(SOURCES, { cwd: root })
+  .map((path) => path.replaceAll("\\", "/"))
+  .filter((path) => !/\.test\.ts$|\/testing\//.test(path))
+  .map((path) => readFileSync(join(root, path), "utf8"));
+
+test("deploy/monitoring lists a remedy for every server log message that does not state its fix", () => {
+  const messages = sources.flatMap(messagesIn);
   expect(messages.length).toBeGreaterThan(80);
-  const unexplained = messages.filter((message) => !STATES_FIX.test(message));
-  expect(unexplained.filter((message) => !manual.includes(message.slice(0, SHOWN_LENGTH)))).toEqual([]);
+  const isListed = (message: string) =>
+    LISTED.some((listed) => listed.includes(message.slice(0, SHOWN_LENGTH)));
+  expect(messages.filter((message) => !STATES_FIX.test(message) && !isListed(message))).toEqual([]);
+});
+
+test("every listed message appears in a server's source code", () => {
+  const parts = LISTED.flatMap((message) => message.split("…")).map((part) => part.trim());
+  expect(parts.filter((part) => !sources.some((source) => source.includes(part)))).toEqual([]);
 });

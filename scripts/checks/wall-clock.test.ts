@@ -1,4 +1,9 @@
-/** The wall clock can step in either direction, so servers and the SDK must not measure intervals with it. */
+/**
+ * The wall clock can step in either direction, so servers and the SDK must not measure intervals with it. Timeouts, polling,
+ * leases, rate limits, caches and retry delays use monotonic time. Dates that are stored or shared use the wall clock: block
+ * signature times, certificate validity, authentication tokens, webhook signatures, and the wallet service's daily limits,
+ * approval deadlines and invoice expiries.
+ */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

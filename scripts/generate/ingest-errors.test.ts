@@ -1,13 +1,9 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { buildMessagesPage, ERROR_SOURCE, MESSAGES_PAGE, parseErrors } from "./ingest-errors.ts";
+import { ERROR_SOURCE, parseErrors } from "./ingest-errors.ts";
 
 const read = (path: string) => readFileSync(path, "utf8");
-
-test("the manual lists the current ingest errors", () => {
-  expect(read(MESSAGES_PAGE), "the page is out of date; run: npm run generate").toBe(buildMessagesPage());
-});
 
 test("every quoted message appears in Fog's source code", () => {
   const fog = join(import.meta.dirname, "../../packages/fog");
@@ -15,7 +11,7 @@ test("every quoted message appears in Fog's source code", () => {
     .map((path) => join(fog, path))
     .filter((path) => path !== ERROR_SOURCE && !path.endsWith(".test.ts"))
     .map(read);
-  const messages = parseErrors(read(ERROR_SOURCE)).flatMap((error) => error.messages);
+  const messages = parseErrors().flatMap((error) => error.messages);
   expect(messages.length).toBeGreaterThan(25);
   expect(messages.filter((message) => !sources.some((source) => source.includes(message)))).toEqual([]);
 });

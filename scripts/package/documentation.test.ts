@@ -24,7 +24,7 @@ test("the combined package has every page that the programs and the deployment f
   const cited = sources
     .filter((path) => !path.endsWith(".test.ts"))
     .flatMap((path) => readFileSync(join(root, path), "utf8").match(/(?<![\w/])docs\/[\w/-]+\.md/g) ?? []);
-  expect(cited).toContain("docs/operators/alerts.md");
+  expect(cited).toContain("docs/reference/alerts.md");
   expect(cited.filter((page) => !combined.has(page))).toEqual([]);
 });
 

@@ -400,7 +400,7 @@ describe.skipIf(!hasPromtool())("alerts and doctor", () => {
       exp_labels: { instance: "a", role: "fog-ledger", severity: "critical" },
       exp_annotations: {
         summary: `a: ${what}`,
-        runbook_url: "docs/operators/fog-alerts.md#fogledgerisbehind",
+        runbook_url: "docs/reference/fog-alerts.md#fogledgerisbehind",
       },
     };
     const check = { alertname: "FogLedgerIsBehind", eval_time: "5m", exp_alerts: [alert] };

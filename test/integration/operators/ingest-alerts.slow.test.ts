@@ -153,7 +153,7 @@ describe.skipIf(!hasPromtool())("ingest alerts", () => {
       exp_annotations: {
         summary:
           "a published ingress key has no backup that could take over now; host0:8000: active; host1:8000: ledger",
-        runbook_url: "docs/operators/fog-alerts.md#noingestbackup",
+        runbook_url: "docs/reference/fog-alerts.md#noingestbackup",
       },
     };
     expectRules([stay(ACTIVE), stay(ingest("ledger"))], {

@@ -1,6 +1,6 @@
 /*
  * Every metric that the reference records, with its name, type, labels, buckets and source location. A running network is
- * checked against this list. Metrics that the reference declares but never records are in docs/operators/monitoring.md.
+ * checked against this list. Metrics that the reference declares but never records are in docs/reference/metrics.md.
  */
 
 /** The default histogram bucket bounds. */

@@ -1,8 +1,8 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
 
 /**
- * The reason that an ingest operation failed. The names follow the protocol (06 section 3). The operator manual's table
- * is generated from these comments, in which each message tag quotes a part of an error's text.
+ * The reason that an ingest operation failed. The names follow the protocol (06 section 3). The list in
+ * docs/reference/fog-alerts.md is generated from these comments, in which each message tag quotes a part of an error's text.
  */
 export type IngestErrorCode =
   /**
@@ -80,8 +80,8 @@ export type IngestErrorCode =
   /**
    * The state file belongs to another chain, or records a key as lost that is in use.
    * @message the state file does not belong to this recovery database
-   * @remedy Keep [the file](fog-recovery.md#a-rejected-state-file), and check `DATABASE_URL` and the ledger. Use a new one only
-   * if this one comes from a rehearsal or a test network.
+   * @remedy Keep [the file](../operators/fog-recovery.md#a-rejected-state-file), and check `DATABASE_URL` and the ledger.
+   * Use a new one only if this one comes from a rehearsal or a test network.
    */
   | "StateFileRejected"
   /**

@@ -46,7 +46,7 @@ export class ArchivingMonitor {
     this.#stallSeconds = stallSeconds;
     metrics?.gauge({
       name: "fog_recovery_db_archiving_failing",
-      help: "1 if the recovery database's latest attempt to archive its WAL failed or hangs, or else 0",
+      help: "1 if the recovery database's latest attempt to archive its WAL failed or hangs, or else 0. It is also 0 if the database does not archive, or if Fog's role cannot read `pg_stat_archiver`.",
       collect: (gauge) => gauge.set(Number(this.#isFailing)),
     });
   }

@@ -15,7 +15,7 @@ export class Reachability {
     this.#logger = logger;
     metrics?.gauge({
       name: "fog_recovery_db_reachable",
-      help: "1 if the server can use the recovery database, or else 0",
+      help: "1 if the server can use the recovery database, or else 0. The server checks one open connection every few seconds, and tries a new one if no statement has completed for 5 seconds.",
       collect: (gauge) => gauge.set(Number(this.#isReachable)),
     });
     this.#connectionsLost = metrics?.counter({

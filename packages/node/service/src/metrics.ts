@@ -16,6 +16,7 @@ export type { Counter, Gauge, Histogram };
 
 export interface MetricOptions<Label extends string = string> {
   readonly name: string;
+  /** The text of the metric's entry in docs/reference/metrics.md, whose generator needs the options as a literal. */
   readonly help: string;
   readonly labels?: readonly Label[];
 }
@@ -70,7 +71,7 @@ export class MetricsRegistry {
     trackExtraAuthorities();
     this.gauge({
       name: "certificate_expiry_timestamp_seconds",
-      help: "Unix time at which a certificate or a part of the attestation collateral expires.",
+      help: "Unix time at which a certificate in use, or a part of the attestation collateral, expires. `source` is the file or the part, and `kind` is `report_chain`, `tls_server`, `tls_client`, `ca` or `attestation_collateral`. A chain reports its earliest expiry. A file of CAs reports the earliest among those that have verified a connection since startup, so that unused roots raise no alert, or its latest until one has.",
       labels: ["kind", "source"],
       collect(gauge) {
         gauge.reset();
@@ -84,13 +85,17 @@ export class MetricsRegistry {
       const count = countOpenFiles();
       return count === "exhausted" ? openFileLimit() : count;
     };
-    for (const [name, help, read] of [
-      ["process_open_fds", "Number of open file descriptors.", openFiles],
-      ["process_max_fds", "Maximum number of open file descriptors.", openFileLimit],
-    ] as const) {
-      this.#registry.removeSingleMetric(name);
-      this.gauge({ name, help, collect: (gauge) => gauge.set(read() ?? Number.NaN) });
-    }
+    for (const name of ["process_open_fds", "process_max_fds"]) this.#registry.removeSingleMetric(name);
+    this.gauge({
+      name: "process_open_fds",
+      help: "Number of open file descriptors. Only Linux has this metric.",
+      collect: (gauge) => gauge.set(openFiles() ?? Number.NaN),
+    });
+    this.gauge({
+      name: "process_max_fds",
+      help: "Maximum number of open file descriptors. Only Linux has this metric.",
+      collect: (gauge) => gauge.set(openFileLimit() ?? Number.NaN),
+    });
   }
 
   counter<Label extends string>(options: MetricOptions<Label>): Counter<Label> {

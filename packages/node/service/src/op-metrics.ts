@@ -16,12 +16,15 @@ export class OpMetrics<Names extends OpNames> {
   readonly #counters: Counter<"op">;
   readonly #durations: Histogram<"op">;
 
-  /** @param subject the name to use in help texts, such as `Fog ledger`. */
-  constructor(registry: MetricsRegistry, group: string, subject: string) {
+  /**
+   * @param subject the name to use in help texts, such as `Fog ledger`.
+   * @param gaugeHelp the gauge's help text, which explains its operations.
+   */
+  constructor(registry: MetricsRegistry, group: string, subject: string, gaugeHelp: string) {
     const labels = ["op"] as const;
     this.#gauges = registry.gauge({
       name: `${group}_gauge`,
-      help: `Current values for ${subject}, by operation`,
+      help: gaugeHelp,
       labels,
     });
     this.#counters = registry.counter({

@@ -82,6 +82,6 @@ function describeMatch({ condition, labels, value }: Match): string {
 
 function citeRunbook({ name, condition }: Match, action: Advice): Advice {
   const { code, text } = readAdvice(action);
-  const page = condition.isFogAlert ? "docs/operators/fog-alerts.md" : "docs/operators/alerts.md";
+  const page = condition.isFogAlert ? "docs/reference/fog-alerts.md" : "docs/reference/alerts.md";
   return { code, text: `${text}; see ${name} in ${page}` };
 }

@@ -147,7 +147,7 @@ function checkCertificates({ findings, about }: ServerCheck, metrics: Metrics): 
     const kind = kinds[i]?.[0] === collateralKind ? "collateral" : "certificate";
     const advice: Advice = {
       code: kinds[i]?.[0] === "report_chain" ? "renewReportChain" : undefined,
-      text: "renew it as described in Certificate expiry in docs/operators/monitoring.md",
+      text: "renew it as described under Certificates and attestation collateral in docs/reference/alerts.md",
     };
     checkExpiry(findings, about, { subject, validTo: date.toISOString(), kind }, advice);
   }

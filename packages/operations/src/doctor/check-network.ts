@@ -1,6 +1,9 @@
 /**
  * Checks everything in a network description. Each item ends up verified, or listed as not checked with the reason. Items
  * are checked concurrently and every step has a deadline, so the duration does not depend on their number.
+ *
+ * Two failures are only warnings, because this project's wallets are unaffected: a server that ledger sync does not use
+ * lacks gRPC, or a node that only ledger sync uses rejects handshakes.
  */
 import type { Network } from "@mobilecoin-ts/sdk";
 import { MAX_BLOCK_VERSION } from "@mobilecoin-ts/transaction";

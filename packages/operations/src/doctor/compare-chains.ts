@@ -1,6 +1,7 @@
 /**
  * Finds forks. A block id covers all earlier blocks, so two nodes are on one chain if they agree on the latest block that
- * both have. Doctor therefore reads each node's origin block, and its block at each other node's height.
+ * both have. Doctor therefore reads each node's origin block, and its block at each other node's height. A fork may have
+ * started before the block that it reports.
  */
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import type { Findings } from "./findings.ts";

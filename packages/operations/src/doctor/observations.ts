@@ -22,7 +22,9 @@ export interface EnclaveClaims {
 export interface ObservedEnclave extends EnclaveClaims {
   readonly about: string;
   readonly enclave: NetworkEnclave;
+  /** The verdict under the pinned policy, which wallets use. */
   readonly trust: Verdict;
+  /** The verdict under the signer policy, which the wallet service and mobilecoind also accept. */
   readonly signerTrust: Verdict;
 }
 
@@ -39,7 +41,10 @@ export interface ObservedServer {
 export interface Observations {
   readonly servers: ObservedServer[];
   readonly enclaves: ObservedEnclave[];
-  /** `verifiedBlock` is the index of the block that matched the quorum's header, or null if none did. */
+  /**
+   * `verifiedBlock` is the index of the block that matched one of the quorum's last three headers, or null if none did.
+   * Merged files are not downloaded.
+   */
   readonly archives: { readonly about: string; readonly verifiedBlock: bigint | null }[];
   quorum?: {
     readonly blockIndex: bigint;

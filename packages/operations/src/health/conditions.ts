@@ -55,7 +55,7 @@ export interface Condition {
 /** The number of blocks by which a healthy server can lag while it advances. */
 export const MAX_LAG = 5;
 /** The limit for servers that poll less often, or that read another operator's archive. */
-const MAX_POLLING_LAG = 10;
+export const MAX_POLLING_LAG = 10;
 /** The last block range ends soon if no more than this share of its end, and this number of blocks, remain. */
 export const RANGE_RESERVE = { share: 0.25, blocks: 20_000 } as const;
 /**
@@ -111,7 +111,7 @@ const DECLARATIONS = {
     lasting: "2m",
     severity: "critical",
     what: "the server is not ready, because it cannot answer queries",
-    advice: "look up the reason under Readiness in docs/operators/fog.md",
+    advice: "look up the reason under Readiness in docs/reference/metrics.md",
   },
   NodeIsBehind: {
     query: findLagging(MAX_LAG, "validator")

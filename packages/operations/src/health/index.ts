@@ -5,6 +5,8 @@ export {
   CONDITIONS,
   type ConditionName,
   describeCondition,
+  MAX_LAG,
+  MAX_POLLING_LAG,
   RANGE_RESERVE,
   REPORT_RESERVE,
 } from "./conditions.ts";

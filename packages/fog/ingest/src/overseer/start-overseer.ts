@@ -53,7 +53,12 @@ export async function startOverseer(options: OverseerServerOptions): Promise<Htt
   const overseer = new Overseer({
     servers: clients(10),
     database,
-    metrics: new OpMetrics(metrics, "fog_overseer", "the Fog overseer"),
+    metrics: new OpMetrics(
+      metrics,
+      "fog_overseer",
+      "the Fog overseer",
+      "The cluster's `active_node_count`, `idle_node_count`, `ingress_key_count` and `egress_key_count`",
+    ),
     logger,
   });
   metrics.gauge({

@@ -32,7 +32,7 @@ export function exportKeyMetrics(
   let takeovers = listKeys();
   registry.gauge({
     name: "fog_ingest_key_held",
-    help: "For each ingress key that still has blocks to scan, 1 if this server holds the key and 0 otherwise.",
+    help: "For each ingress key that still has blocks to scan, 1 if this server holds the key and 0 otherwise. Until it reaches its database, a server reports only its own key.",
     labels: ["ingress_key", "server"],
     collect(gauge) {
       for (const { ingress_key } of holdings) gauge.remove({ ingress_key, server });
@@ -43,7 +43,7 @@ export function exportKeyMetrics(
   });
   registry.gauge({
     name: "fog_ingest_can_take_over",
-    help: "For each ingress key that still has blocks to scan, 1 if this server is a backup that could take over now.",
+    help: "For each ingress key that still has blocks to scan, 1 if this server is a backup that could take over now. `reason` is then `none`, and otherwise `active` or an obstacle that the alert NoIngestBackup explains. If no server uses automatic failover, a current backup with the key reports 1.",
     labels: ["ingress_key", "server", "reason"],
     collect(gauge) {
       for (const labels of takeovers) gauge.remove(labels);

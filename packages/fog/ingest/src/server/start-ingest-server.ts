@@ -79,7 +79,12 @@ export async function startIngestServer(options: IngestServerOptions): Promise<I
   const { userCapacity = DEFAULT_USER_CAPACITY } = options;
   if (peers !== undefined) requireDistinct(peers);
   const initialPeers = peers && new PeerSet(localNodeId, peers);
-  const metrics: IngestMetrics = new OpMetrics(registry, "fog_ingest", "Fog ingest");
+  const metrics: IngestMetrics = new OpMetrics(
+    registry,
+    "fog_ingest",
+    "Fog ingest",
+    "The server's `last_processed_block_index`, `last_published_pubkey_expiry` and `invocation_count`. `mode` and `mode_is_active` are 1 if it is active, and `mode_is_idle` is 1 otherwise. `enclave_attestation_evidence_timestamp` is the Unix time of the latest evidence.",
+  );
   const closing = new AbortController();
   let hasFailed = false;
   const onFatal = (error: unknown): void => {
@@ -288,7 +293,10 @@ function restore(state: ServerState, saved: IngestSummary, localNodeId: string, 
   try {
     state.peers = new PeerSet(localNodeId, saved.peers);
   } catch (error) {
-    logger.error({ err: error }, "ignoring the invalid peer list in the state file");
+    logger.error(
+      { err: error },
+      "ignoring the invalid peer list in the state file, which omits this server; check --peers",
+    );
   }
 }
 

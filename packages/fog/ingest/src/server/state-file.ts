@@ -133,7 +133,10 @@ export class StateFile {
     const recreated = this.#written.then(async () => {
       if (this.#stored === undefined || pathExists(this.path)) return;
       await writeFileAtomically(this.path, this.#stored, { secret: true });
-      logger.warn({ file: this.path }, "recreated the state file, which had been deleted");
+      logger.warn(
+        { file: this.path },
+        "recreated the state file, which had been deleted; find out what deleted it, because a stopped server cannot recreate it",
+      );
     });
     // The caller receives the error, which must not fail later writes.
     this.#written = recreated.catch(() => {});

@@ -133,7 +133,10 @@ export class KeyImageFeed implements AsyncDisposable {
       } catch (error) {
         signal.throwIfAborted();
         if (status.stopIfRejected(error)) return;
-        log.error({ block: this.#next, err: error }, "cannot add key images to the enclave; will retry");
+        log.error(
+          { block: this.#next, err: error },
+          "cannot add key images to the enclave, and will retry; restart the server if this persists",
+        );
         await sleep(ERROR_PAUSE_MS, signal);
       }
     }

@@ -72,7 +72,12 @@ export function startLedgerServer<Service extends AsyncDisposable>(
     readonly chain: NonNullable<Kind<Service>["chain"]>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
-  const metrics: LedgerMetrics = new OpMetrics(options.metrics, "fog_ledger", "Fog ledger");
+  const metrics: LedgerMetrics = new OpMetrics(
+    options.metrics,
+    "fog_ledger",
+    "Fog ledger",
+    "`map_entries`, `map_capacity`, `range_is_complete` and `loading_has_stopped` describe a store's oblivious map. With the prefix `output_`, they describe the `--oblivious-outputs` map, whose range is never complete. `enclave_attestation_evidence_timestamp` is the Unix time of the latest evidence.",
+  );
   return startShardServer(options, {
     ...kind,
     service: "fog_ledger",

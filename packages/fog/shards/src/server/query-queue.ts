@@ -93,7 +93,7 @@ export class QueryQueue {
     this.#options = options;
     this.#dropped = options.metrics.counter({
       name: `${options.service}_dropped_requests`,
-      help: "Number of queries and handshakes that were dropped before they reached the enclave",
+      help: "Number of queries and handshakes that were dropped before they reached the enclave, by reason: `overloaded`, `canceled` or `expired`",
       labels: ["reason"],
     });
   }

@@ -165,7 +165,10 @@ export class Replica {
       formatShardBlocks(this.shard.blocks),
     ];
     if (this.shard.isRangeExplicit && has !== wanted) {
-      this.markDown("a store's block range does not match its shard", { has, wanted });
+      this.markDown(
+        "a store's block range does not match its shard, so the router does not use it; configure the same range for both",
+        { has, wanted },
+      );
       return { status: "unknown" };
     }
     this.#responderId = responderId;
@@ -183,7 +186,10 @@ export class Replica {
 
   #observeFailure(error: unknown): ReplicaAnswer {
     if (ConnectError.from(error).code === Code.ResourceExhausted) return { status: "overloaded" };
-    this.markDown("cannot reach a store; its blocks are unavailable unless it has a replica", { err: error });
+    this.markDown(
+      "cannot reach a store, so its blocks are unavailable unless it has a replica; repair it, or remove it from --shard-uris",
+      { err: error },
+    );
     return { status: "unknown" };
   }
 }

@@ -351,7 +351,10 @@ export class ShardRouter implements ClientQueries {
       await this.#sessions.renew(responderId, shard.store, since);
       return true;
     } catch (error) {
-      replica.markDown("cannot establish a session with a store", { responderId, err: error });
+      replica.markDown(
+        "cannot establish a session with a store; compare its --client-responder-id and enclave version with those that the router expects",
+        { responderId, err: error },
+      );
       return false;
     }
   }

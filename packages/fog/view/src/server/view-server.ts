@@ -50,7 +50,12 @@ export function startViewServer<Service extends AsyncDisposable>(
     readonly chain: NonNullable<Kind<Service>["chain"]>;
   },
 ): Promise<{ readonly server: ShardServer; readonly service: Service }> {
-  const metrics: ViewMetrics = new OpMetrics(options.metrics, "fog_view", "Fog view");
+  const metrics: ViewMetrics = new OpMetrics(
+    options.metrics,
+    "fog_view",
+    "Fog view",
+    "`map_entries`, `map_capacity`, `range_is_complete` and `loading_has_stopped` describe a store's oblivious map. `highest_processed_block_count`, `last_known_block_count`, `last_known_block_cumulative_txo_count` and `db_fetcher_num_queued_records` show its progress. `enclave_attestation_evidence_timestamp` is the Unix time of the latest evidence.",
+  );
   return startShardServer(options, {
     ...kind,
     service: "fog_view",

@@ -81,7 +81,7 @@ export class NodeMetrics {
   constructor(registry: MetricsRegistry) {
     registry.gauge({
       name: "consensus_scp_gauge",
-      help: "Current consensus state, by op",
+      help: "Current consensus state, by op. `has_quorum` is 1 if the node can reach a quorum, and `is_serving` is 1 if it accepts transactions.",
       labels: ["op"],
       collect: (gauge) => {
         for (const [op, value] of this.#gauges) gauge.set({ op }, value);
@@ -89,7 +89,7 @@ export class NodeMetrics {
     });
     this.#counters = registry.counter({
       name: "consensus_scp",
-      help: "Number of consensus events, by op",
+      help: "Number of consensus events, by op. `scp_messages_streamed` counts the messages that arrive on a stream, which most do. They do not count as `SendConsensusMsg` calls in `consensus_service_num_req`.",
       labels: ["op"],
     });
     this.#durations = registry.histogram({
@@ -119,7 +119,7 @@ export class NodeMetrics {
     });
     this.#stalled = registry.gauge({
       name: "consensus_stalled",
-      help: "1 if the node should have appended a block but has not, by cause",
+      help: "1 if the node should have appended a block but has not, by cause: `pendingValues`, `peersAhead` or `storedVotes`",
       labels: ["cause"],
     });
     this.#stallPeers = registry.gauge({

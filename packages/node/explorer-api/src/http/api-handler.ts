@@ -55,12 +55,12 @@ export function apiHandler(options: ApiHandlerOptions): RequestHandler {
   });
   const duration = metrics?.histogram({
     name: "explorer_request_duration_seconds",
-    help: "Time taken to handle a request",
+    help: "Time taken to handle a request. Investigate if the 99th percentile exceeds one second.",
     labels: ["route"],
   });
   metrics?.gauge({
     name: "explorer_listeners",
-    help: "Number of clients subscribed to new blocks",
+    help: "Number of clients subscribed to new blocks. At `--max-listeners`, further browsers must poll.",
     collect: (gauge) => gauge.set(live.listenerCount),
   });
 

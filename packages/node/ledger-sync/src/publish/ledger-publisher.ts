@@ -70,7 +70,14 @@ export class LedgerPublisher {
     this.#buckets = (options.mergeBuckets ?? DEFAULT_MERGE_BUCKETS).filter((size) => size > 1n);
     this.#log = options.log ?? silentLogger;
     const { metrics } = options;
-    this.#metrics = metrics && new OpMetrics(metrics, "ledger_distribution", "ledger distribution");
+    this.#metrics =
+      metrics &&
+      new OpMetrics(
+        metrics,
+        "ledger_distribution",
+        "ledger distribution",
+        "`published_blocks` is the number of blocks that have been published",
+      );
     if (metrics !== undefined) reportChainStatus(metrics, "distribution", () => this.#chainStatus);
   }
 
@@ -109,7 +116,10 @@ export class LedgerPublisher {
         } catch (error) {
           if (resourceExhaustionOf(error) === undefined) throw error;
           if (!isWaiting)
-            this.#log.warn({ err: error }, "publishing is paused until files can be written again");
+            this.#log.warn(
+              { err: error },
+              "publishing is paused until files can be written again; free disk space or file descriptors",
+            );
           isWaiting = true;
         }
         await clock.sleep(isWaiting ? EXHAUSTED_RETRY_MS : pollIntervalMs, signal);

@@ -190,11 +190,18 @@ class AgreedContents implements BlockSupply {
       }
       sources.failed(source, reason);
       if (prepared === undefined) log?.debug(describe(reason), "trying the next source");
-      else log?.warn(describe(reason), "failed to fetch a valid block from a source");
+      else
+        log?.warn(
+          describe(reason),
+          "failed to fetch a valid block from a source, so other archives are tried; replace this one if the failure persists",
+        );
     } catch (error) {
       if (signal.aborted) return undefined;
       sources.failed(source, reasonOf(error));
-      log?.warn(describe(reasonOf(error)), "failed to fetch a valid block from a source");
+      log?.warn(
+        describe(reasonOf(error)),
+        "failed to fetch a valid block from a source, so other archives are tried; replace this one if the failure persists",
+      );
     }
     return undefined;
   }

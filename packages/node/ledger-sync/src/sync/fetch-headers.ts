@@ -69,7 +69,7 @@ export async function fetchHeaders(options: FetchHeadersOptions): Promise<Map<st
           if (fault !== undefined) {
             log?.warn(
               { peer: peer.name, code: "InvalidBlockId", fault },
-              "rejected invalid headers from a peer",
+              "rejected invalid headers from a peer, which is dishonest or on another network; compare its chain id and origin block with this ledger's",
             );
             return;
           }

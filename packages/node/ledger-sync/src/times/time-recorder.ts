@@ -74,7 +74,10 @@ export class TimeRecorder {
         this.meter.update(end, this.#backfillEnd);
         await setImmediate();
       } catch (error) {
-        log.error({ reason: reasonOf(error) }, "failed to record block times");
+        log.error(
+          { reason: reasonOf(error) },
+          "failed to record block times, and will retry; check the disk",
+        );
         await pause(clock, RETRY_MS, signal);
       }
     }
@@ -115,7 +118,7 @@ export class TimeRecorder {
 function findWarning({ found, isAheadOfClock }: BlockTime): string | undefined {
   if (found !== undefined)
     return isAheadOfClock
-      ? "this machine's clock is behind most archives; using their block times"
+      ? "this machine's clock is behind most archives, so their block times are used; synchronize the clock"
       : undefined;
   return isAheadOfClock
     ? "some block times are ahead of this machine's clock, which may be slow; continuing without their timestamps"

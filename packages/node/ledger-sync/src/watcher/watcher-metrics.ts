@@ -20,7 +20,7 @@ export function observeWatcher(
   const { db, ledgerBlockCount } = watcher;
   registry.gauge({
     name: "watcher_peer_gauge",
-    help: "Last block read from each archive, and whether the archive is readable",
+    help: "`watcher_blocks_synced` is the last block read from each archive, and `is_readable` is 1 if the archive is readable",
     labels: ["op", "remote_responder_id"],
     collect(gauge) {
       for (const url of db.urls) {
@@ -38,7 +38,7 @@ export function observeWatcher(
   for (const violation of db.violations()) note(violation);
   registry.gauge({
     name: "watcher_gauge",
-    help: "Number of blocks in the watcher's local ledger, and whether the archives have had different blocks",
+    help: "`ledger_block_height` is the number of blocks in the watcher's local ledger. `has_block_mismatch` is 1 if the watcher has recorded different blocks at one height.",
     labels: ["op"],
     collect(gauge) {
       gauge.set({ op: "has_block_mismatch" }, Number(hasBlockMismatch));

@@ -139,7 +139,10 @@ export class Watcher {
             await this.#waitForPoll(source, ledgerCount, pollIntervalMs, signal);
           } catch (error) {
             if (signal.aborted) return;
-            this.#log.error({ source: source.name, reason: reasonOf(error) }, "failed to watch a source");
+            this.#log.error(
+              { source: source.name, reason: reasonOf(error) },
+              "failed to watch a source, because the watcher's database failed; check whether its disk is full",
+            );
             await pause(this.#clock, pollIntervalMs, signal);
           }
         }

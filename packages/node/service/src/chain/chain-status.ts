@@ -51,15 +51,15 @@ export const CHAIN_METRICS = {
   },
   sourceBlocks: {
     name: "chain_source_blocks",
-    help: "Number of blocks in the server's source, including deferred ones",
+    help: "Number of blocks in the ledger, database or stores that the server reads, including those that a sync has downloaded but not yet indexed. Fog ingest and Fog ledger also count the blocks that a long sync has yet to download.",
   },
   networkBlocks: {
     name: "chain_network_blocks",
-    help: "Number of blocks that the server knows the network to have",
+    help: "Number of blocks on the network, if the server learns it from validators",
   },
   rangeEnd: {
     name: "chain_range_end_blocks",
-    help: "Number of blocks at which the server's last block range ends",
+    help: "Number of blocks at which a store's block range, or a router's last range, ends",
   },
   waitingFor: {
     name: "chain_waiting",

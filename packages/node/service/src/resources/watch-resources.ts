@@ -32,19 +32,22 @@ interface DiskSpace {
  */
 export function watchResources({ paths, logger, metrics }: WatchResourcesOptions): Disposable {
   const disks = () => paths.flatMap((path) => diskSpaceOf(path) ?? []);
-  for (const [name, help, field] of [
-    ["disk_available_bytes", "Available space on the file system that holds a path", "availableBytes"],
-    ["disk_size_bytes", "Size of the file system that holds a path", "sizeBytes"],
-  ] as const) {
-    metrics?.gauge({
-      name,
-      help,
-      labels: ["path"],
-      collect: (gauge) => {
-        for (const disk of disks()) gauge.set({ path: disk.path }, disk[field]);
-      },
-    });
-  }
+  metrics?.gauge({
+    name: "disk_available_bytes",
+    help: "Available space on the file system that holds each ledger, database, archive and state file. It does not reflect a quota.",
+    labels: ["path"],
+    collect: (gauge) => {
+      for (const { path, availableBytes } of disks()) gauge.set({ path }, availableBytes);
+    },
+  });
+  metrics?.gauge({
+    name: "disk_size_bytes",
+    help: "Size of the file system that holds each ledger, database, archive and state file",
+    labels: ["path"],
+    collect: (gauge) => {
+      for (const { path, sizeBytes } of disks()) gauge.set({ path }, sizeBytes);
+    },
+  });
   const isDue = logThrottle();
   const check = (): void => {
     connectionGuard.check(logger);

@@ -35,12 +35,12 @@ export class HeldRequests {
     this.limit = Math.min(limit, Math.floor(sockets / socketsPerRequest));
     metrics?.gauge({
       name: "held_requests",
-      help: "Number of requests that are waiting for the next block",
+      help: "Number of requests that are waiting for the next block. A server holds up to 32,768, or half of its open-file limit if that is less.",
       collect: (gauge) => gauge.set(this.#held.size),
     });
     this.#rejections = metrics?.counter({
       name: "held_requests_rejected_total",
-      help: "Number of requests that could not wait for the next block because too many were waiting",
+      help: "Number of requests that could not wait for the next block because too many were waiting. If it rises, some wallets are polling, so raise the open-file limit or add a replica.",
     });
   }
 

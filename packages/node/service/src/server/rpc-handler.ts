@@ -90,7 +90,10 @@ export function createRpcHandler(options: RpcHandlerOptions): RpcHandler {
     interceptors: [readRequests, ...(routerOptions.interceptors ?? [])],
   });
   const memory = new RequestMemory(maxRequestMemory, (bytes) =>
-    logger.warn({ bytes }, "closed a connection whose requests used too much memory"),
+    logger.warn(
+      { bytes },
+      "closed a connection whose requests used too much memory; find the client, which starts requests without finishing them",
+    ),
   );
   const unaryCalls = new UnaryCalls({ ...options, memory });
   const streams = new MessageStreams({ ...options, memory });

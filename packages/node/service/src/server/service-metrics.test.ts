@@ -35,6 +35,7 @@ test("distinguishes the metrics in a group by their op label", async () => {
     registry,
     "fog_ledger",
     "Fog ledger",
+    "The height",
   );
   metrics.gauge("height", 7);
   metrics.count("blocks", 2);

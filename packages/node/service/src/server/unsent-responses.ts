@@ -81,7 +81,7 @@ export class UnsentResponses {
     });
     this.#dropped = metrics?.counter({
       name: "unsent_responses_dropped_total",
-      help: "Number of responses that stalled, or that were rejected or evicted because too many were unsent",
+      help: "Number of responses that stalled, or that were rejected or evicted because too many were unsent. If the count for `rejected` keeps rising, limit connections per address in the proxy, or add a replica.",
       labels: ["reason"],
     });
   }

@@ -14,23 +14,22 @@ export class HostParts extends MetricsRegistry implements AsyncDisposable {
   constructor(logger: Logger) {
     super({ processMetrics: true, labels: { part: "run" } });
     this.#logger = logger;
-    const addGauge = (name: string, help: string, read: (part: SupervisedPart) => number) =>
-      this.gauge({
-        name,
-        help,
-        labels: ["part"],
-        collect: (gauge) => {
-          for (const [part, supervised] of this.#parts) gauge.set({ part }, read(supervised));
-        },
-      });
-    addGauge("fog_part_up", "1 if a part of fog run is running, and 0 while it is starting.", (part) =>
-      Number(part.isRunning),
-    );
-    addGauge(
-      "fog_part_restarts",
-      "Number of times that fog run has restarted a failed part.",
-      (part) => part.restartCount,
-    );
+    this.gauge({
+      name: "fog_part_up",
+      help: "1 if a part of fog run is running, and 0 while it is starting.",
+      labels: ["part"],
+      collect: (gauge) => {
+        for (const [part, { isRunning }] of this.#parts) gauge.set({ part }, Number(isRunning));
+      },
+    });
+    this.gauge({
+      name: "fog_part_restarts",
+      help: "Number of times that fog run has restarted a failed part.",
+      labels: ["part"],
+      collect: (gauge) => {
+        for (const [part, { restartCount }] of this.#parts) gauge.set({ part }, restartCount);
+      },
+    });
   }
 
   /**

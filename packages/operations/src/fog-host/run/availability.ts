@@ -1,6 +1,12 @@
 /**
  * Decides whether users can sync and be paid through this host. Unlike the load balancer's check, it also fails in an
  * outage that all hosts share. Only a passed check extends the result, so a check that hangs or throws is a failure too.
+ *
+ * `/health/users` reports whether all of these conditions have held at some point during the grace period:
+ * - The report server, view and ledger are ready, every enclave responds, and the host is not impaired.
+ * - The published report has not expired, its key is neither retired nor lost, and an ingest server is active with that key.
+ * - View and ledger have every block, or are advancing close behind.
+ * - The report certificate, the TLS certificate and the attestation collateral have not expired.
  */
 
 import { type RecoveryDatabase, RecoveryError } from "@mobilecoin-ts/recovery";

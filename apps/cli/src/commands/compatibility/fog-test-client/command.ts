@@ -209,7 +209,12 @@ class Probe {
     this.#options = options;
     this.#network = network;
     this.#log = log;
-    this.#metrics = new OpMetrics(metrics, "fog_test_client", "the Fog test client");
+    this.#metrics = new OpMetrics(
+      metrics,
+      "fog_test_client",
+      "the Fog test client",
+      "`last_polling_successful` is 1 if the latest test payment succeeded, otherwise 0",
+    );
   }
 
   /** Sends the test payments. @throws UserError for the first failed payment, unless `--continuous` is set */

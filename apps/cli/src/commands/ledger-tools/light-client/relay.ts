@@ -52,7 +52,12 @@ export async function relayBurns({
   metrics: registry,
   signal,
 }: RelayOptions): Promise<void> {
-  const metrics: RelayMetrics = new OpMetrics(registry, "light_client_relayer", "the light client relayer");
+  const metrics: RelayMetrics = new OpMetrics(
+    registry,
+    "light_client_relayer",
+    "the light client relayer",
+    "`last_processed_block_index` is the index of the last block that the relayer has processed",
+  );
   const wait = (ms: number) => sleep(ms, undefined, { signal }).catch(() => {});
   for (let index = from; !signal.aborted;) {
     if (index >= store.blockCount()) {
@@ -72,7 +77,7 @@ export async function relayBurns({
         if (!(error instanceof LedgerError)) throw error;
         logger.warn(
           { block: `${index}`, reason: error.message },
-          "cannot verify a block with burned tokens yet",
+          "cannot verify a block with burned tokens yet, because it lacks a quorum's signatures; add more nodes' archives if this persists",
         );
         await wait(RETRY_MS);
         continue;

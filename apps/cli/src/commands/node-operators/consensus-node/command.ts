@@ -234,7 +234,10 @@ async function runConsensusNode(options: NodeOptions, print: (line: string) => v
   });
   if (split !== undefined) {
     requireSafeFirstStart(options, split);
-    logger.warn({ reason: split.what, advice: split.advice }, "the quorum set allows two disjoint quorums");
+    logger.warn(
+      { reason: split.what, advice: split.advice },
+      "the quorum set allows two disjoint quorums; raise the threshold in the network file as advised, and restart the node",
+    );
     print(`warning: ${options.network}: ${split.what}; ${split.advice}`);
   }
   const tokens =

@@ -48,17 +48,37 @@ export function addDoctorCommand(program: Command, context: CommandContext, buil
         "mobilecoin doctor http://localhost:9090/ postgres://fog@db.example/recovery",
         "mobilecoin doctor insecure-mca://localhost:9090/ --json",
       )}
-The doctor starts nothing and spends nothing. It reads the same environment variables as the server.
-It queries running servers as a wallet does, and compares their block heights, block ids, consensus rules and enclaves.
+The doctor starts nothing and spends nothing. It connects directly, and cannot use a proxy.
+
+Given a server's command, it checks the options, files, certificates, ports, disk space and database, and
+a consensus node's keys, peers and archives. Stop the server first, and use its user and environment.
+
+Given URIs, it queries running servers as a wallet does, and compares them with each other:
+  mc://, mcp://           the node is serving, and has the others' blocks, fees, block version and enclave
+  fog://                  senders accept the reports, including wallets built on the reference
+  fog-view://             attested queries succeed
+  fog-ledger://           attested queries and the lookups that confirm payments succeed
+  fog-ingest://           each published key has an active server and a backup (pass all ingest servers)
+  mobilecoind://          the block height is current
+  mca://, http://         the admin port's metrics meet no alert's condition, and show no other fault
+  a wallet service's URL  the service is synced and can reach its database, and one given service is active
+  postgres://, KEY=VALUE  the database has tables and accepts writes; Fog's is complete and replicates safely
+  any other service URI   the health check passes
+
+TLS certificates must be trusted, match the name, and not be about to expire. To check one replica behind a
+load balancer, add the public address: insecure-fog-view://10.0.0.7:3225/?responder-id=fog.example:443
 
 Options for running servers:
-  --network <name>      verify enclaves against this network description; without URIs, also check its
-                        servers, quorum and archives, and sync a throwaway account
+  --network <name>      verify enclaves against this network (main, test, a description or a gateway's URL);
+                        without URIs, also check its servers, quorum and archives, and sync a throwaway
+                        account (default: accept any enclave, attestation root and Fog authority)
   --chain-id <id>       expected chain id (default: $MC_CHAIN_ID, or that of --network)
   --timeout <s>         deadline for each call, in seconds (default: ${DEFAULT_TIMEOUT_SECONDS}, or ${NETWORK_TIMEOUT_SECONDS} without URIs)
-  --save-report <file>  save the report as JSON, with the public evidence and no secrets
+  --save-report <file>  save the report as JSON, with the public evidence, host names and archive paths,
+                        but no secrets; it overwrites only an earlier report
 
-Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} if any are, and ${INTERRUPTED} after Ctrl-C.
+Exit status: 0 if no problems are found, ${PROBLEMS_FOUND} if any are, and ${INTERRUPTED} after Ctrl-C, which prints the results so far.
+Warnings do not affect it. Checks that could not run appear under "Not checked", or "skipped" in JSON.
 `,
     )
     .action(async (args: readonly string[], { json = false }: { readonly json?: boolean }) => {

@@ -43,7 +43,10 @@ export function joinConsensus(
     signerCheck.hear(from, message.message);
     const { length } = encodeConsensusMessage(message);
     if (!worker.receive(message, from, length))
-      log.warn({ from }, "dropped a consensus message: the queue is full");
+      log.warn(
+        { from },
+        "dropped a consensus message: the queue is full; check the machine's load, and whether the sender is flooding it",
+      );
   };
   const peers = new Peers({
     localNode: nodeId,

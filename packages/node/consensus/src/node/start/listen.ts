@@ -135,7 +135,9 @@ export function listenForOperators(
         ...options.describeConfig?.(),
         status: {
           ...nodeStatus({ store, worker, signerCheck, forkCheck, quorum, network }),
+          /** `voting`, or the reason why the node is not voting. */
           voting_state: findVotingState(parts, consensus, isEnclaveResponsive),
+          /** The responder ids of the peers that reject this node's messages as `UnknownPeer`. */
           rejecting_peers: peers.rejectingPeers,
         },
       };

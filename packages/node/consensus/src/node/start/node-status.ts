@@ -23,7 +23,10 @@ export interface NodeStatusParts {
   readonly network: Pick<ResolvedNetwork, "broadcastPeers" | "knownPeers">;
 }
 
-/** Returns the `status` object in the admin service's configuration output (04 section 2.9.4). */
+/**
+ * Returns the `status` object in the admin service's configuration output (04 section 2.9.4). docs/reference/metrics.md
+ * lists the fields that have a docstring.
+ */
 export function nodeStatus({
   store,
   worker,
@@ -44,20 +47,29 @@ export function nodeStatus({
   const idleStatus = quorum.hasQuorum ? (worker.isStalled ? "stalled" : "synced") : "no_quorum";
   const syncStatus = behind ? "catchup" : isIsolated ? "unknown_keys" : idleStatus;
   return {
+    /** The number of blocks in the node's ledger. */
     block_height: Number(blockCount),
+    /** The release of mobilecoin-ts. */
     version: VERSION,
     broadcast_peer_count: network.broadcastPeers.length,
     known_peer_count: network.knownPeers.length,
+    /**
+     * `forked` if the node has stopped voting because of a fork, and `halted` if it has reached `--halt-at-block`.
+     * Otherwise `synced`, `catchup`, `stalled`, `no_quorum` or `unknown_keys`.
+     */
     sync_status: forkCheck.isForked ? "forked" : worker.isHalted ? "halted" : syncStatus,
+    /** The reason why the node waits instead of voting. It is absent otherwise. */
     waiting_reason: worker.waitReason,
     blocks_behind: Math.max(0, ...ahead),
     sync_progress: toProgressJson(worker.catchUpProgress),
     latest_block_hash: bytesToHex(latest.id),
+    /** For each peer that signs with an unexpected key: its `responder_id`, the `configured_key`, and its actual `key`. */
     peers_with_unknown_keys: unknownKeyPeers.map(({ configured, signer }) => ({
       responder_id: configured.responderId,
       configured_key: bytesToHex(configured.publicKey),
       key: bytesToHex(signer.publicKey),
     })),
+    /** For each peer with a different block: `responder_id`, `block_index`, this node's `block_id`, and `peer_block_id`. */
     block_conflicts: forkCheck.conflicts.map(({ peer, blockIndex, blockId, peerBlockId }) => ({
       responder_id: peer,
       block_index: Number(blockIndex),

@@ -56,7 +56,10 @@ export class ScpLog {
     } catch (error) {
       // A full disk must not stop the node or flood its log.
       this.#failed = true;
-      this.#log.warn({ err: error }, "failed to write the SCP debug log; it is now disabled");
+      this.#log.warn(
+        { err: error },
+        "failed to write the SCP debug log, so it is now disabled; free space for --scp-debug-dump, and restart the node",
+      );
     }
   }
 

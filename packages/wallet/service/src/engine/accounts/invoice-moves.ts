@@ -168,7 +168,7 @@ export class InvoiceMoves {
     if (budget === undefined && fee > (USUAL_FEES.get(tokenId) ?? fee))
       return "invoice funds are not being moved, because the network's fee is unusually high; to accept it, set a budget with --move-invoice-funds";
     if (spent + fee > (budget ?? DEFAULT_DAILY_MOVES * fee))
-      return "invoice funds are not being moved, because the daily fee budget is used up";
+      return "invoice funds are not being moved, because the daily fee budget is used up; take a backup, and raise the budget of --move-invoice-funds";
     return undefined;
   }
 

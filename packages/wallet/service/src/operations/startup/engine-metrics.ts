@@ -12,7 +12,6 @@ const PREFIX = "wallet_service";
  * function.
  */
 export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, logger: Logger): () => void {
-  const gauge = createGauges(metrics);
   const unobserveChain = observeChain(engine, metrics, logger);
   const status = () => engine.syncStatus;
   const pending = new Set<string>();
@@ -22,29 +21,37 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   })().catch((err: unknown) =>
     logger.warn({ err }, "cannot count the payments that were pending at startup"),
   );
-  gauge(
-    "uncertain_deposits",
-    "Outputs that may be either deposits or change",
-    () => engine.uncertainDepositCount,
-  );
-  gauge(
-    "unserved_accounts",
-    "Accounts whose payments may not be found, because they have no Fog or too many subaddresses",
-    () => status().unservedAccountIds.length,
-  );
+  metrics.gauge({
+    name: `${PREFIX}_uncertain_deposits`,
+    help: "Outputs that may be either deposits or change",
+    collect: (gauge) => gauge.set(engine.uncertainDepositCount),
+  });
+  metrics.gauge({
+    name: `${PREFIX}_unserved_accounts`,
+    help: "Accounts whose payments may not be found, because they have no Fog or too many subaddresses",
+    collect: (gauge) => gauge.set(status().unservedAccountIds.length),
+  });
   for (const account of status().unservedAccountIds) {
     logger.error(
       { account },
       "this account has no Fog or too many subaddresses, so payments to it may not be found: start the service with --ledger-db",
     );
   }
-  gauge(
-    "migration_mismatches",
-    "Migrated accounts whose balance differed from the old database",
-    () => status().migration?.mismatchedAccountIds.length ?? 0,
-  );
-  gauge("accounts", "Number of accounts in the service", () => engine.accounts.length);
-  gauge("pending_payments", "Number of submitted payments that are not in a block yet", () => pending.size);
+  metrics.gauge({
+    name: `${PREFIX}_migration_mismatches`,
+    help: "Migrated accounts whose balance differed from the old database",
+    collect: (gauge) => gauge.set(status().migration?.mismatchedAccountIds.length ?? 0),
+  });
+  metrics.gauge({
+    name: `${PREFIX}_accounts`,
+    help: "Number of accounts in the service",
+    collect: (gauge) => gauge.set(engine.accounts.length),
+  });
+  metrics.gauge({
+    name: `${PREFIX}_pending_payments`,
+    help: "Number of submitted payments that are not in a block yet",
+    collect: (gauge) => gauge.set(pending.size),
+  });
   const deposits = metrics.counter({
     name: `${PREFIX}_deposits_total`,
     help: "Deposits found since startup",
@@ -74,26 +81,37 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
 
 /** Reports how current the ledger is, and whether the network responds. Returns an unsubscribe function. */
 export function observeChain(engine: LedgerView, metrics: MetricsRegistry, logger: Logger): () => void {
-  const gauge = createGauges(metrics);
-  gauge("network_blocks", "Number of blocks on the network", () => Number(engine.heights.network));
-  gauge("local_blocks", "Number of blocks that are available to this service", () =>
-    Number(engine.heights.local),
-  );
+  metrics.gauge({
+    name: `${PREFIX}_network_blocks`,
+    help: "Number of blocks on the network",
+    collect: (gauge) => gauge.set(Number(engine.heights.network)),
+  });
+  metrics.gauge({
+    name: `${PREFIX}_local_blocks`,
+    help: "Number of blocks that are available to this service",
+    collect: (gauge) => gauge.set(Number(engine.heights.local)),
+  });
   const status = () => engine.syncStatus;
-  gauge("synced_blocks", "Number of blocks that every account has scanned", () =>
-    Number(status().syncedBlockCount),
-  );
-  gauge("blocks_behind", "Number of network blocks that at least one account has not scanned", () =>
-    Number(status().blocksBehind),
-  );
-  gauge(
-    "lag_seconds",
-    "Time that a known block has been waiting to be scanned, in seconds",
-    () => status().lagSeconds,
-  );
-  gauge("ready", "1 if the service is keeping up with the network, otherwise 0", () =>
-    Number(status().isReady),
-  );
+  metrics.gauge({
+    name: `${PREFIX}_synced_blocks`,
+    help: "Number of blocks that every account has scanned",
+    collect: (gauge) => gauge.set(Number(status().syncedBlockCount)),
+  });
+  metrics.gauge({
+    name: `${PREFIX}_blocks_behind`,
+    help: "Number of network blocks that at least one account has not scanned",
+    collect: (gauge) => gauge.set(Number(status().blocksBehind)),
+  });
+  metrics.gauge({
+    name: `${PREFIX}_lag_seconds`,
+    help: "Time that a known block has been waiting to be scanned, in seconds",
+    collect: (gauge) => gauge.set(status().lagSeconds),
+  });
+  metrics.gauge({
+    name: `${PREFIX}_ready`,
+    help: "1 if the service is keeping up with the network, otherwise 0",
+    collect: (gauge) => gauge.set(Number(status().isReady)),
+  });
   const failures = metrics.counter({
     name: `${PREFIX}_network_failures_total`,
     help: "Failed requests to the ledger or to nodes",
@@ -127,11 +145,6 @@ export function observeChain(engine: LedgerView, metrics: MetricsRegistry, logge
     chainStatus[Symbol.dispose]();
     unwatch();
   };
-}
-
-function createGauges(metrics: MetricsRegistry) {
-  return (name: string, help: string, value: () => number) =>
-    metrics.gauge({ name: `${PREFIX}_${name}`, help, collect: (one) => one.set(value()) });
 }
 
 const STATE_DEPENDENCIES: Partial<Record<SyncState, ChainStatus["waitingFor"]>> = {

@@ -34,6 +34,9 @@ export class UnknownParameterLog {
       this.#logged.add(shown);
     }
     if (parameters.length > 0)
-      logger.warn({ method: this.#method, parameters }, "ignored unknown parameters");
+      logger.warn(
+        { method: this.#method, parameters },
+        "ignored unknown parameters; check the client's request for typos",
+      );
   }
 }
