@@ -35,6 +35,10 @@ Server data:
   - A sealed file opens only in the same enclave on the same machine, so run a second server instead
     of relying on a copy.
 
+Signals:
+  SIGHUP reloads a server's certificates. It stops only a devnet, or a command whose terminal has closed.
+  SIGUSR1 is ignored, so debug with Node.js's --inspect.
+
 Server ports:
   - Open to the public: the client ports of consensus nodes and of Fog report, view and ledger servers,
     a Fog host's listen address, archives, the explorer and the gateway. Clients can use gRPC, gRPC-web,
