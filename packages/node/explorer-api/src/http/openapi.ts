@@ -4,7 +4,7 @@ import { type JsonSchema, listComponents, referToComponent } from "./json-schema
 import { EVENT_PARAMETERS, EVENTS_PATH } from "./live-blocks.ts";
 import type { Parameters } from "./parameters.ts";
 import * as responses from "./response-schemas.ts";
-import { ROUTES, type Route } from "./routes.ts";
+import { ROUTES, type Route, TAGS } from "./routes.ts";
 
 /** The path prefix of all routes. */
 export const API_ROOT = "/api/v1";
@@ -32,17 +32,19 @@ export function openApiDocument(): JsonSchema {
         "server. Later versions may add members to responses.",
     },
     servers: [{ url: API_ROOT }],
+    tags: TAGS.map((name) => ({ name })),
     paths: Object.fromEntries([...paths, [EVENTS_PATH, { get: eventsOperation() }]]),
     components: { schemas: COMPONENTS },
   };
 }
 
-function operationOf({ path, summary, parameters, schema }: Route): JsonSchema {
+function operationOf({ path, tag, summary, parameters, schema }: Route): JsonSchema {
   const content =
     schema === undefined
       ? { "application/x-protobuf": { schema: { type: "string", format: "binary" } } }
       : { "application/json": { schema: referToComponent(schema) } };
   return {
+    tags: [tag],
     summary,
     parameters: parametersOf(parameters, path),
     responses: { "200": { description: "Success", content }, ...ERRORS },
@@ -51,6 +53,7 @@ function operationOf({ path, summary, parameters, schema }: Route): JsonSchema {
 
 function eventsOperation(): JsonSchema {
   return {
+    tags: ["Blocks"],
     summary:
       "Streams new blocks as server-sent events. Each `block` event has a BlockSummary as its data and the block index as its id",
     parameters: parametersOf(EVENT_PARAMETERS, EVENTS_PATH),

@@ -19,10 +19,14 @@ export interface Answer {
   readonly isFinal: boolean;
 }
 
+/** The sections of the OpenAPI document, in order. */
+export const TAGS = ["Chain", "Blocks", "Tokens", "Nodes"] as const;
+
 /** An API route. The OpenAPI document is generated from the routes, so it always matches them. */
 export interface Route {
   /** The path under `/api/v1`, with parameters in braces. */
   readonly path: string;
+  readonly tag: (typeof TAGS)[number];
   readonly summary: string;
   readonly parameters: Parameters;
   /** Whether responses can change even if the ledger and sources do not. */
@@ -41,6 +45,7 @@ export interface Route {
 type BodyOf<S> = S extends ZodMiniType ? ResponseOf<S> : Uint8Array;
 
 interface RouteOptions<S, P extends Parameters> {
+  readonly tag: Route["tag"];
   readonly summary: string;
   readonly parameters: P;
   readonly schema: S;
@@ -53,9 +58,10 @@ function route<S extends ZodMiniType | undefined, P extends Parameters>(
   path: string,
   options: RouteOptions<S, P>,
 ): Route {
-  const { summary, parameters, schema, answer, isFinal = () => false, isLive = false } = options;
+  const { tag, summary, parameters, schema, answer, isFinal = () => false, isLive = false } = options;
   return {
     path,
+    tag,
     summary,
     parameters,
     isLive,
@@ -79,6 +85,7 @@ const tokenId = u64.describe("The token ID; 0 is MOB");
 
 export const ROUTES: readonly Route[] = [
   route("/status", {
+    tag: "Chain",
     summary: "The chain's size, and whether the explorer is up to date",
     parameters: {},
     schema: responses.status,
@@ -86,6 +93,7 @@ export const ROUTES: readonly Route[] = [
     isLive: true,
   }),
   route("/blocks", {
+    tag: "Blocks",
     summary: "Blocks, newest first",
     parameters: page,
     schema: responses.blockPage,
@@ -95,6 +103,7 @@ export const ROUTES: readonly Route[] = [
     },
   }),
   route("/blocks/{index}", {
+    tag: "Blocks",
     summary: "A block with its signatures and metadata",
     parameters: { index: blockIndex },
     schema: responses.block,
@@ -102,6 +111,7 @@ export const ROUTES: readonly Route[] = [
     isFinal: (context, { index }) => isComplete(context, index),
   }),
   route("/blocks/{index}/archive", {
+    tag: "Blocks",
     summary:
       "The block as nodes archive it (protobuf `blockchain.ArchiveBlock`), for independent verification",
     parameters: {
@@ -113,6 +123,7 @@ export const ROUTES: readonly Route[] = [
     isFinal: (context, { index }) => isComplete(context, index),
   }),
   route("/search", {
+    tag: "Chain",
     summary: "Finds a block, output or key image",
     parameters: {
       q: text.describe(
@@ -123,30 +134,35 @@ export const ROUTES: readonly Route[] = [
     answer: (context, { q }) => search(context, q),
   }),
   route("/tokens", {
+    tag: "Tokens",
     summary: "The supply and remaining mint limits of all tokens",
     parameters: {},
     schema: responses.tokenList,
     answer: tokenList,
   }),
   route("/tokens/{id}", {
+    tag: "Tokens",
     summary: "The supply and remaining mint limits of a token",
     parameters: { id: tokenId },
     schema: responses.token,
     answer: (context, { id }) => tokenAnswer(context, id),
   }),
   route("/tokens/{id}/history", {
+    tag: "Tokens",
     summary: "Mints, burns and mint configurations of a token, newest first",
     parameters: { id: tokenId, ...page },
     schema: responses.tokenHistory,
     answer: (context, { id, ...query }) => tokenHistory(context, id, query),
   }),
   route("/tokens/{id}/series", {
+    tag: "Tokens",
     summary: "A token's supply over time, for charts",
     parameters: { id: tokenId, points },
     schema: responses.tokenSeries,
     answer: (context, { id, points: maxPoints }) => tokenSeries(context, id, maxPoints),
   }),
   route("/series", {
+    tag: "Chain",
     summary: "Outputs, key images, fees and block versions over time, for charts",
     parameters: {
       from: u64.optional().describe("The first block (default: the origin block)"),
@@ -157,12 +173,14 @@ export const ROUTES: readonly Route[] = [
     answer: chainSeries,
   }),
   route("/block-versions", {
+    tag: "Chain",
     summary: "The first block of each block version",
     parameters: {},
     schema: responses.blockVersions,
     answer: blockVersions,
   }),
   route("/network", {
+    tag: "Nodes",
     summary: "Nodes with their quorum sets, progress and enclaves, and the keys that signed blocks",
     parameters: {},
     schema: responses.network,
@@ -170,6 +188,7 @@ export const ROUTES: readonly Route[] = [
     isLive: true,
   }),
   route("/network/signatures", {
+    tag: "Nodes",
     summary: "The signers of each block, newest first",
     parameters: page,
     schema: responses.signedBlockPage,

@@ -886,7 +886,7 @@ export interface Routes {
        */
       limit?: string | number | bigint;
       /**
-       * `true` starts at the first event if `after` cannot be resumed, for example after a restore. Default: `false`.
+       * `true` starts at the first event if `after` cannot be resumed, for example after a restore. Events keep their ids. It has no effect on a valid cursor, or while the service is catching up. It does not wait for an account that is scanning old blocks, whose events are appended later, unless that is an import or a rescan and no other account is current. Default: `false`.
        */
       redeliver?: string;
     };
@@ -926,11 +926,11 @@ export interface Routes {
          */
         account_id: string;
         /**
-         * The output's id in the service, as `get_txo` accepts it.
+         * The output's id in the service, as `get_txo` accepts it. It differs between a service over Fog and one with a ledger, so identify a deposit by `public_key`.
          */
         txo_id: string;
         /**
-         * The index of the receiving address. All accounts use the same indices, so also check `account_id`.
+         * The index of the receiving address. All accounts use the same indices, so also check `account_id`. A gift that is claimed to the change address has the index 18446744073709551614.
          */
         subaddress_index: string;
         /**
@@ -955,7 +955,7 @@ export interface Routes {
          */
         block_index: string;
         /**
-         * The block's timestamp in Unix seconds, or null if the service has none.
+         * The block's timestamp in Unix seconds, or null if the service has none. With `--watcher-db`, a deposit waits up to 10 seconds for it.
          */
         received_at: string | null;
         /**
@@ -984,7 +984,7 @@ export interface Routes {
        */
       limit?: string | number | bigint;
       /**
-       * `true` starts at the first event if `after` cannot be resumed, for example after a restore. Default: `false`.
+       * `true` starts at the first event if `after` cannot be resumed, for example after a restore. Events keep their ids. It has no effect on a valid cursor, or while the service is catching up. It does not wait for an account that is scanning old blocks, whose events are appended later, unless that is an import or a rescan and no other account is current. Default: `false`.
        */
       redeliver?: string;
     };
@@ -1010,7 +1010,7 @@ export interface Routes {
        */
       limit?: string | number | bigint;
       /**
-       * `true` starts at the first event if `after` cannot be resumed, for example after a restore. Default: `false`.
+       * `true` starts at the first event if `after` cannot be resumed, for example after a restore. Events keep their ids. It has no effect on a valid cursor, or while the service is catching up. It does not wait for an account that is scanning old blocks, whose events are appended later, unless that is an import or a rescan and no other account is current. Default: `false`.
        */
       redeliver?: string;
     };
@@ -1211,7 +1211,7 @@ export interface Routes {
        */
       limit?: string | number | bigint;
       /**
-       * `true` starts at the first event if `after` cannot be resumed, for example after a restore. Default: `false`.
+       * `true` starts at the first event if `after` cannot be resumed, for example after a restore. Events keep their ids. It has no effect on a valid cursor, or while the service is catching up. It does not wait for an account that is scanning old blocks, whose events are appended later, unless that is an import or a rescan and no other account is current. Default: `false`.
        */
       redeliver?: string;
     };
@@ -1448,7 +1448,7 @@ export interface Routes {
        */
       redirects?: number;
       /**
-       * Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, and cannot be retrieved later.
+       * Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, which must use HTTPS unless `allow_private` is set. They are stored encrypted, are part of backups, and cannot be retrieved later. They can have 8,000 characters of printable ASCII in total. Headers that the service controls, such as `Host`, `Content-*` and `Webhook-*`, are rejected.
        */
       headers?: {
         [k: string]: string;
@@ -1564,11 +1564,11 @@ export interface Deposit {
    */
   account_id: string;
   /**
-   * The output's id in the service, as `get_txo` accepts it.
+   * The output's id in the service, as `get_txo` accepts it. It differs between a service over Fog and one with a ledger, so identify a deposit by `public_key`.
    */
   txo_id: string;
   /**
-   * The index of the receiving address. All accounts use the same indices, so also check `account_id`.
+   * The index of the receiving address. All accounts use the same indices, so also check `account_id`. A gift that is claimed to the change address has the index 18446744073709551614.
    */
   subaddress_index: string;
   /**
@@ -1593,7 +1593,7 @@ export interface Deposit {
    */
   block_index: string;
   /**
-   * The block's timestamp in Unix seconds, or null if the service has none.
+   * The block's timestamp in Unix seconds, or null if the service has none. With `--watcher-db`, a deposit waits up to 10 seconds for it.
    */
   received_at: string | null;
   /**
@@ -1969,11 +1969,11 @@ export interface Invoice {
    */
   first_block_index: string;
   /**
-   * Whether the service would find a new payment without a recheck.
+   * Whether the service would find a new payment without a recheck. Over Fog, it becomes false 24 hours after the expiry or the cancellation, once the invoice has no unspent funds, or earlier if the account is full.
    */
   is_watched: boolean;
   /**
-   * The invoice's checkout page, or null if the service does not serve those pages.
+   * The invoice's checkout page, or null if the service does not serve those pages. Anyone who has the URL can see the invoice. Add `?lang=` with `en`, `de`, `es`, `fr` or `pt` to override the browser's language.
    */
   checkout_url: string | null;
   /**
@@ -1993,7 +1993,7 @@ export interface Invoice {
    */
   payment_request: string;
   /**
-   * The payment request as a `mob:` URI, for a link or a QR code.
+   * The payment request as a `mob:` URI, for a link or a QR code. To make this project's wallets warn about a late or repeated payment, append `?total=VALUE&expires=TIME`, with `amount.value` and `expires_at`.
    */
   link: string;
   /**
@@ -2030,7 +2030,7 @@ export interface Invoice {
      */
     is_counted: boolean;
     /**
-     * Whether the deposit reached the ledger at or after the expiry. The block's timestamp decides, if it has one.
+     * Whether the deposit reached the ledger at or after the expiry. The block's timestamp decides. Without one, the deposit is late only if a quorum of nodes, polled after the expiry, did not have its block yet. The value never changes.
      */
     is_late: boolean;
   }[];

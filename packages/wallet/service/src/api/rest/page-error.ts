@@ -27,6 +27,11 @@ const STATUSES: Partial<Record<string, number>> = {
   Overloaded: 503,
 } satisfies { [Code in keyof typeof ROUTE_ERRORS]?: number };
 
+/** Returns the HTTP status that `pageError` gives an error code. */
+export function findStatus(code: string): number {
+  return code === "Internal" ? 500 : (STATUSES[code] ?? 400);
+}
+
 interface PageError {
   readonly status: number;
   /** The response body, as JSON. */

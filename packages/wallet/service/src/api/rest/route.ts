@@ -9,7 +9,9 @@ import { formatJsonLine } from "../shared/values/json.ts";
 import type { Result } from "../shared/values/results.ts";
 import type { WholeObject } from "../shared/whole-objects.ts";
 import type { FeedSource } from "./feeds/feed-source.ts";
+import type { ROUTE_ERRORS } from "./page-error.ts";
 import { createParameterReader } from "./parameters.ts";
+import type { Tag } from "./tags.ts";
 import type { Topic } from "./webhooks/webhook.ts";
 import type { Webhooks } from "./webhooks/webhooks.ts";
 
@@ -35,7 +37,13 @@ interface Declaration<Request extends z.ZodObject, T> {
   readonly method: "GET" | "POST";
   readonly path: `/${string}`;
   readonly operationId: string;
+  /** The section of the OpenAPI document that lists the route. */
+  readonly tag: Tag;
   readonly summary: string;
+  /** The details that follow the summary, in Markdown. */
+  readonly description?: string;
+  /** The causes of the route's own errors, by code. Errors that any route can return are not listed. */
+  readonly errors?: { readonly [Code in keyof typeof ROUTE_ERRORS]?: string };
   readonly scope: Scope;
   /** A scope that is accepted instead of `scope`. It allows only the routes that name it. */
   readonly narrowScope?: "invoices";

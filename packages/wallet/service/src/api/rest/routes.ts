@@ -38,6 +38,7 @@ function defineDocument(
     method: "GET",
     path,
     operationId,
+    tag: "OpenAPI documents",
     summary: `Returns the OpenAPI document "${title}".`,
     scope: "read",
     request: z.object({}),

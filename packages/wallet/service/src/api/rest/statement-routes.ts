@@ -95,7 +95,19 @@ export const STATEMENT_ROUTE = defineRoute({
   method: "GET",
   path: "/statement",
   operationId: "getStatement",
+  tag: "Statements",
   summary: "Returns an account's balances and movements for a range of dates or blocks.",
+  description:
+    "The closing balances come last, so a download without them is incomplete. In CSV, an unknown `fee` is empty, and text that a spreadsheet would read as a formula or a number starts with an apostrophe. Spreadsheets round amounts to 15 digits.\n\n" +
+    "The CSV columns `amount`, `fee` and `balance` count whole MOB, whole eUSD, or the smallest units of any other token. If the network's token list names such a token, the columns `display_token`, `display_amount`, `display_fee` and `display_balance` follow, with its symbol and decimals. A period without funds has balances of 0 MOB.\n\n" +
+    "A statement covers only the addresses and invoices that the service tracks. If an imported account skips the oldest blocks, its statement starts at its first block, without earlier funds.\n\n" +
+    "The service dates each block as it downloads it, so the blocks that its ledger already had are undated. To select and show their dates, start it with `--watcher-db`. That needs no rescan.",
+  errors: {
+    AccountNotFound: "The service has no account with this id.",
+    NotSynced: "The service is not ready.",
+    InvalidArgument:
+      "The statement would be incomplete: a view-only account lacks key images, Fog is missing a payment, a date needs a block that has no timestamp, or the period starts before the account's first block.",
+  },
   scope: "read",
   request: statementQuery,
   response: plain(statementJson),

@@ -19,10 +19,13 @@ import {
 export const depositFields = {
   cursor: described(text, about.eventCursor),
   accountId: described(text, about.receivingAccountId),
-  txoId: described(text, about.txoId),
+  txoId: described(
+    text,
+    `${about.txoId} It differs between a service over Fog and one with a ledger, so identify a deposit by \`public_key\`.`,
+  ),
   subaddressIndex: described(
     decimal,
-    "The index of the receiving address. All accounts use the same indices, so also check `account_id`.",
+    "The index of the receiving address. All accounts use the same indices, so also check `account_id`. A gift that is claimed to the change address has the index 18446744073709551614.",
   ),
   comment: described(text, "The `metadata` of the receiving address, or an empty string."),
   amount: described(
@@ -30,7 +33,10 @@ export const depositFields = {
     "The value received, in smallest units. An address can receive any token, so check `token_id` before you credit it.",
   ),
   blockIndex: described(decimal, about.outputBlockIndex),
-  receivedAt: described(nullable(decimal), about.blockTime),
+  receivedAt: described(
+    nullable(decimal),
+    `${about.blockTime} With \`--watcher-db\`, a deposit waits up to 10 seconds for it.`,
+  ),
   publicKey: described(
     hex,
     "The output's public key in hex. It identifies the deposit on every service, so credit each one only once.",
@@ -105,11 +111,17 @@ export const invoiceJson = z
     first_block_index: decimalSchema.describe(
       "The first block that can contain a payment to the invoice. Store it, because a recovery repeats the request with it.",
     ),
-    is_watched: z.boolean().describe("Whether the service would find a new payment without a recheck."),
+    is_watched: z
+      .boolean()
+      .describe(
+        "Whether the service would find a new payment without a recheck. Over Fog, it becomes false 24 hours after the expiry or the cancellation, once the invoice has no unspent funds, or earlier if the account is full.",
+      ),
     checkout_url: z
       .string()
       .nullable()
-      .describe("The invoice's checkout page, or null if the service does not serve those pages."),
+      .describe(
+        "The invoice's checkout page, or null if the service does not serve those pages. Anyone who has the URL can see the invoice. Add `?lang=` with `en`, `de`, `es`, `fr` or `pt` to override the browser's language.",
+      ),
     return_url: z
       .string()
       .nullable()
@@ -125,7 +137,11 @@ export const invoiceJson = z
       .describe(
         "A Base58 code with the address, the reference and the full amount, even after a partial payment.",
       ),
-    link: z.string().describe("The payment request as a `mob:` URI, for a link or a QR code."),
+    link: z
+      .string()
+      .describe(
+        "The payment request as a `mob:` URI, for a link or a QR code. To make this project's wallets warn about a late or repeated payment, append `?total=VALUE&expires=TIME`, with `amount.value` and `expires_at`.",
+      ),
     deposits: z
       .array(
         z.object({
@@ -141,7 +157,7 @@ export const invoiceJson = z
           is_late: z
             .boolean()
             .describe(
-              "Whether the deposit reached the ledger at or after the expiry. The block's timestamp decides, if it has one.",
+              "Whether the deposit reached the ledger at or after the expiry. The block's timestamp decides. Without one, the deposit is late only if a quorum of nodes, polled after the expiry, did not have its block yet. The value never changes.",
             ),
         }),
       )

@@ -25,7 +25,7 @@ export const feedQuery = pageQuery.extend({
     .stringbool()
     .default(false)
     .describe(
-      "`true` starts at the first event if `after` cannot be resumed, for example after a restore. Default: `false`.",
+      "`true` starts at the first event if `after` cannot be resumed, for example after a restore. Events keep their ids. It has no effect on a valid cursor, or while the service is catching up. It does not wait for an account that is scanning old blocks, whose events are appended later, unless that is an import or a rescan and no other account is current. Default: `false`.",
     ),
 });
 
@@ -43,7 +43,10 @@ export const FEED_ROUTES = [
   defineFeed({
     path: "/deposits",
     operationId: "listDeposits",
+    tag: "Deposits",
     summary: "Lists the deposits of all accounts and tokens after a cursor.",
+    description:
+      "Deposits are listed in ledger order, as soon as their block is scanned. Those that the service finds late, such as the deposits to an address that you assign afterwards, are appended. The feed never retracts a deposit.",
     scope: "read",
     member: "deposits",
     feed: { topic: "deposits", event: depositJson.schema, summary: "Reports a deposit." },
@@ -52,7 +55,10 @@ export const FEED_ROUTES = [
     method: "GET",
     path: "/deposits/uncertain",
     operationId: "listUncertainDeposits",
+    tag: "Deposits",
     summary: "Lists the outputs that may be either deposits or change.",
+    description:
+      "These outputs are in neither the deposit feed nor its webhooks. They are listed in ledger order. An output leaves the list once the service can classify it, so read the list from its start each time.",
     scope: "read",
     request: pageQuery,
     response: object({
@@ -70,7 +76,12 @@ export const FEED_ROUTES = [
   defineFeed({
     path: "/withdrawals",
     operationId: "listWithdrawalEvents",
+    tag: "Withdrawals",
     summary: "Lists the outcomes of withdrawals after a cursor.",
+    description:
+      "The feed reports each withdrawal that has succeeded or failed, whichever API sent it. Automatic merges, splits, gift claims and cancellation transactions have no events. Neither has a request that was rejected before it had a transaction, or a payment that ended before the service had this feed, unless its log is rebuilt.\n\n" +
+      "Each failed attempt has its own `id`, and leaves the feed after a retry or the removal of its account. A failure is withheld while a restore puts it in doubt, or while its account is scanning old blocks. It may then be listed twice, and it does not delay other events.\n\n" +
+      "A withdrawal that a restored backup lacks gets its event when you repeat its request, with the same `id` if it succeeded. Over Fog, an account that lacks addresses can report `key_reused` for a cancelled withdrawal, until you assign them and repeat the request.",
     scope: "read",
     member: "withdrawals",
     feed: {
@@ -82,15 +93,18 @@ export const FEED_ROUTES = [
   defineFeed({
     path: "/approvals",
     operationId: "listApprovalEvents",
+    tag: "Approvals",
     summary: "Lists the recent approval requests and their changes after a cursor.",
+    description:
+      "The feed retains events for two days. Ids and cursors are random, so they are not in numerical order, and an id from before a restore never approves another payment. If a restored backup lacks a cursor's event, the feed starts again at its oldest event. Detect duplicates by the event's `cursor`.",
     scope: "read",
     member: "approvals",
     feed: { topic: "approvals", event: approvalEventJson.schema, summary: "Reports an approval's status." },
   }),
 ];
 
-type FeedDeclaration = Required<Pick<Route, "path" | "operationId" | "summary" | "scope" | "feed">> &
-  Pick<Route, "narrowScope">;
+type FeedDeclaration = Required<Pick<Route, "path" | "operationId" | "tag" | "summary" | "scope" | "feed">> &
+  Pick<Route, "narrowScope" | "description">;
 
 /**
  * Declares a feed, which has three transports at one path: JSON pages that list the events in `member`, server-sent
@@ -100,6 +114,7 @@ export function defineFeed({ member, ...route }: FeedDeclaration & { readonly me
   return defineRoute<typeof feedQuery, never>({
     ...route,
     method: "GET",
+    errors: { UnknownCursor: "The feed cannot resume from `after`." },
     request: feedQuery,
     // The source serializes each event, so that all transports deliver the same JSON.
     response: {

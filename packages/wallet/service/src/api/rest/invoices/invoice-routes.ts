@@ -24,7 +24,19 @@ export const INVOICE_ROUTES = [
     method: "POST",
     path: "/invoices",
     operationId: "createInvoice",
+    tag: "Invoices",
     summary: "Creates an invoice, or returns the one that has this idempotency key.",
+    description:
+      "The service first searches the invoice's address for earlier payments, so the call can take a second, or longer under load.\n\n" +
+      "To recover an invoice that the service has lost, send the stored invoice as the body. It returns with the same id and address. A recovery also restores the original expiry if a retry has recreated the invoice with a later one.",
+    errors: {
+      InvalidArgument:
+        "The service could miss a payment to the invoice, or could not spend it. For example, the account starts after `first_block_index`, requires a spend subaddress, or is view-only and has Fog.",
+      AccountNotFound: "The service has no account with this id.",
+      InvoiceConflict: "An invoice with this idempotency key has other terms.",
+      AccountFull:
+        "Over Fog, the account cannot track another subaddress, and no invoice can be dropped yet. This also happens after a restart, until the service is ready.",
+    },
     scope: "build",
     narrowScope: "invoices",
     request: invoiceRequest,
@@ -49,7 +61,13 @@ export const INVOICE_ROUTES = [
     method: "GET",
     path: "/invoices",
     operationId: "getInvoice",
+    tag: "Invoices",
     summary: "Returns the invoice that has `id`, or else a page of invoices, latest expiry first.",
+    description:
+      "To list invoices, pass each page's `cursor` as `after` until it is null, even if a page is short or empty.",
+    errors: {
+      InvoiceNotFound: "The service has no invoice with this id. After a restore, recreate the invoice.",
+    },
     scope: "read",
     narrowScope: "invoices",
     request: z.object({
@@ -74,7 +92,13 @@ export const INVOICE_ROUTES = [
     method: "POST",
     path: "/invoices/cancel",
     operationId: "cancelInvoice",
+    tag: "Invoices",
     summary: "Cancels an invoice that has not been paid in full. Later payments are still recorded.",
+    description: "The call sets `cancelled_at`, and the checkout page stops requesting a payment.",
+    errors: {
+      InvoiceNotFound: "The service has no invoice with this id. After a restore, recreate the invoice.",
+      InvoiceConflict: "The invoice has received its full amount.",
+    },
     scope: "build",
     narrowScope: "invoices",
     request: invoiceId,
@@ -85,7 +109,15 @@ export const INVOICE_ROUTES = [
     method: "POST",
     path: "/invoices/recheck",
     operationId: "recheckInvoice",
+    tag: "Invoices",
     summary: "Searches for the payments to an invoice that is no longer watched.",
+    description:
+      "The service searches once. An unpaid invoice is `unknown` until the search has finished, and any payments follow as events.",
+    errors: {
+      InvoiceNotFound: "The service has no invoice with this id. After a restore, recreate the invoice.",
+      AccountFull:
+        "Over Fog, the account cannot track another subaddress, and no invoice can be dropped yet. This also happens after a restart, until the service is ready.",
+    },
     scope: "build",
     narrowScope: "invoices",
     request: invoiceId,
@@ -95,7 +127,10 @@ export const INVOICE_ROUTES = [
   defineFeed({
     path: "/invoices/events",
     operationId: "listInvoiceEvents",
+    tag: "Invoices",
     summary: "Lists the changes to invoices after a cursor.",
+    description:
+      "An event reports each deposit to an invoice, and each expiry of an unpaid one. An expiry can be repeated with the same `id`. Each account's expiries are in order. A reader passes up to 32 accounts that are scanning old blocks, and receives their expiries later. Its cursor grows by up to 48 characters for each of them.",
     scope: "read",
     narrowScope: "invoices",
     member: "invoice_events",

@@ -18,6 +18,7 @@ export const WEBHOOK_ROUTES = [
     method: "GET",
     path: "/webhooks",
     operationId: "listWebhooks",
+    tag: "Webhooks",
     summary: "Lists the webhooks with their delivery progress.",
     scope: "manage",
     request: z.object({}),
@@ -38,7 +39,15 @@ export const WEBHOOK_ROUTES = [
     method: "POST",
     path: "/webhooks",
     operationId: "createWebhook",
+    tag: "Webhooks",
     summary: "Adds a webhook, and returns its secret.",
+    description:
+      "A webhook's URL and headers cannot be changed. Remove the webhook instead, and add a replacement with the returned `after` and all of its headers.",
+    errors: {
+      InvalidArgument:
+        "The URL or a header is not acceptable, for example because the receiver is private and `allow_private` is not set.",
+      UnknownCursor: "The feed cannot resume from `after`, and `redeliver` is not set.",
+    },
     scope: "manage",
     request: z.object({
       url: z.string().min(1).max(2_000).describe(about.webhookUrl),
@@ -48,7 +57,7 @@ export const WEBHOOK_ROUTES = [
       headers: customHeaders
         .nullish()
         .describe(
-          "Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, and cannot be retrieved later.",
+          "Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, which must use HTTPS unless `allow_private` is set. They are stored encrypted, are part of backups, and cannot be retrieved later. They can have 8,000 characters of printable ASCII in total. Headers that the service controls, such as `Host`, `Content-*` and `Webhook-*`, are rejected.",
         ),
       after: z
         .string()
@@ -84,7 +93,9 @@ export const WEBHOOK_ROUTES = [
     method: "POST",
     path: "/webhooks/remove",
     operationId: "removeWebhook",
+    tag: "Webhooks",
     summary: "Removes a webhook, and reports the events that it has not delivered.",
+    errors: { WebhookNotFound: "The service has no webhook with this id." },
     scope: "manage",
     request: webhookId,
     accepts: [WHOLE_WEBHOOK],
@@ -115,7 +126,15 @@ export const WEBHOOK_ROUTES = [
     method: "POST",
     path: "/webhooks/rotate",
     operationId: "rotateWebhookSecret",
+    tag: "Webhooks",
     summary: "Replaces a webhook's secret, and returns the new one. Both sign messages during the overlap.",
+    description:
+      "Give the receiver the new secret before the overlap ends. A leaked secret stays dangerous until the receiver stops accepting it. A rotation skips no event. If deliveries were failing, resume the webhook to retry immediately.\n\n" +
+      "Up to three old secrets can overlap, so you can rotate again if you lose the response. A rotation can shorten their overlaps, but never extends them. A restored service uses the secrets in its backup, so take a backup afterwards.",
+    errors: {
+      InvalidArgument: "Three old secrets are still in use.",
+      WebhookNotFound: "The service has no webhook with this id.",
+    },
     scope: "manage",
     request: z.strictObject({
       id: z.string().describe(about.webhookId),
@@ -139,7 +158,10 @@ export const WEBHOOK_ROUTES = [
     method: "POST",
     path: "/webhooks/resume",
     operationId: "resumeWebhook",
+    tag: "Webhooks",
     summary: "Retries delivery to a webhook immediately, even if it has stopped.",
+    description: "Delivery continues from where it stopped.",
+    errors: { WebhookNotFound: "The service has no webhook with this id." },
     scope: "manage",
     request: webhookId,
     accepts: [WHOLE_WEBHOOK],
