@@ -306,6 +306,9 @@ export interface ServiceClient {
      * and the key can never pay, so a corrected request needs a new key. The same happens if any caller has requested a
      * cancellation.
      *
+     * Only the account, the key, the recipient and the amount identify the withdrawal, so you can correct its other fields.
+     * `spend_subaddress` also pays the fee of a cancellation.
+     *
      * It calls the JSON-RPC methods `get_transaction_log`, `build_and_submit_transaction` and `cancel_transaction` at
      * `POST /wallet/v2`, and needs the `read` and `submit` scopes.
      *
@@ -318,7 +321,8 @@ export interface ServiceClient {
      * @throws `PayeeNotAllowed` if the API key may not pay this address.
      * @throws `TypeError` if the request is incomplete, if `amount` has no token, as in `"1"`, or if a field is
      * unknown. It is also thrown if a bug produced the amount or the recipient, as in `"NaN MOB"` or `"undefined"`, unless
-     * `cancel` is set. Nothing is sent, and the key can still pay.
+     * `cancel` is set. That includes an exponent, a rounding error such as `"0.30000000000000004 MOB"`, and a key such as
+     * `order-undefined`. Nothing is sent, and the key can still pay.
      * @throws `Forbidden` if the API key lacks the scope.
      * @throws The signal's reason if `signal` aborts. The withdrawal can still be paid.
      * @example
@@ -478,7 +482,8 @@ export interface ServiceClient {
      * Stops a withdrawal and the client's retries of it, and cancels it unless it is paid first.
      *
      * The call does not wait for the ledger. With `final`, repeat it until `is_cancelled` is true or `outcome` is
-     * `paid`. `withdrawals.settle` with `cancel: true` does that for you.
+     * `paid`. `withdrawals.settle` with `cancel: true` does that for you. The retries stop in all of this process's clients that have
+     * the same API key. If you pass a whole request, its `spend_subaddress` is ignored.
      *
      * It calls the JSON-RPC method `cancel_transaction` at `POST /wallet/v2`, and needs the `submit` scope.
      *
@@ -557,6 +562,8 @@ export interface ServiceClient {
   readonly invoices: {
     /**
      * Creates an invoice, or returns the one that has this idempotency key.
+     *
+     * To recover an invoice that the service has lost, pass the stored invoice.
      *
      * Over plain HTTP, `amount` is an object such as `{"value": "12500000000000", "token_id": "0"}`, and all integers
      * are decimal strings.

@@ -26,7 +26,21 @@ const ONCE = { isRepeatable: false };
  * It uses only `fetch`, and holds no connection, so it need not be closed. Run it on your server, because a page would
  * expose the API key. Each method states the scope that the key needs. Any of them throws `ServiceClientError` with the
  * code `Unauthorized` for a wrong key, `Unreachable` if no response arrives, or `BadResponse` if a proxy or a standby responds.
- * They throw `TypeError` for an unknown field, or an argument of the wrong type.
+ *
+ * Fields have the same names as in the service's JSON. In a request, an `amount` can be a string such as `"12.5 MOB"`, and an
+ * integer can be a number or a bigint. In a response, integers are decimal strings, and amounts are in smallest units.
+ *
+ * A method throws `TypeError` for an unknown field at any depth, or an argument of the wrong type. A field whose value is
+ * `undefined` does not count. The error's `outcome` is `unknown`, because an earlier call may have paid the same key.
+ *
+ * You can still pass these objects whole, and their other fields are ignored. The client knows only the fields of its own
+ * release, so upgrade it with the service.
+ *
+ * - A withdrawal's request, log or event, an address, a deposit or an invoice, to `withdrawals.get`, `withdrawals.cancel`,
+ *   `withdrawals.list`, `addresses.assign` and `addresses.list`.
+ * - A log or an event that is merged into a request, to `withdrawals.settle` and `withdrawals.create`.
+ * - An account to `accounts.create` and `accounts.import`, an invoice to `invoices.create`, and a webhook without its
+ *   `redirects` to `webhooks.create`.
  *
  * @param options The service's URL, the API key, and the limits of each request.
  * @returns The client. It sends no request until you call a method.

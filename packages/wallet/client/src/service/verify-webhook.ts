@@ -37,6 +37,11 @@ const MAX_SIGNATURES = 4;
  * Checks a webhook request's signature and age, and returns its event.
  *
  * It reads the request's body, and needs no API key. Store the event, and then respond with a 2xx status within 15 seconds.
+ * Respond with 401 if it throws `InvalidWebhook`. A webhook receives the deposits of all accounts and tokens, so check
+ * `data.account_id` and `data.amount.token_id` before you credit one.
+ *
+ * In Express, add the route before `express.json()`. If you have only the headers and the body, pass
+ * `new Request("https://localhost", { method: "POST", headers, body })`, whose URL is not used.
  *
  * @param request A standard `Request`, or the request of Node.js or Express. Its body must be unread, or raw as
  * `express.raw()` leaves it.

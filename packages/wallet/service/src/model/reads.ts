@@ -73,7 +73,7 @@ export interface WalletReads {
 
   /**
    * Returns the deposits that were not yet delivered as of the cursor `after`. They are in ledger order, except that
-   * deposits found late are appended. See docs/wallet-service/deposits.md for the definition of a deposit.
+   * deposits found late are appended. `BlockClassifier` decides which outputs are deposits.
    *
    * @param after The cursor of the last deposit that was processed. Defaults to the start of the feed.
    * @param limit Defaults to 100.

@@ -1,3 +1,8 @@
+/**
+ * Renders an invoice's checkout page. It requests the amount that is still due, and hides its codes while the service may have
+ * missed a payment, so that the payer does not pay twice. Signal for Android scans only plain addresses, so the page has a second
+ * code with the invoice's address, whose payer types the amount.
+ */
 import { formatAmount, type Token } from "@mobilecoin-ts/sdk";
 import { addLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
 import { MOB_TOKEN_ID } from "@mobilecoin-ts/transaction";

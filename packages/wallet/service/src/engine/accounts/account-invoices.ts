@@ -2,6 +2,10 @@
  * Makes an account's wallet find the payments to its invoices, without holding old invoices in memory. A block scan looks up
  * each unknown subaddress in the store. Fog view must be queried for each invoice, so ended ones are retired from the queries:
  * after a day, or earlier if the account is full. An invoice that is retired early is called dropped.
+ *
+ * A drop survives a restart and a failover. The invoice's state covers the payments that reached the ledger before it, and its dust
+ * can still be spent or moved. A later payment, even one that was pending, appears only after a recheck. A rescan watches all
+ * invoices again, and a restart afterwards drops those that still do not fit.
  */
 
 import { hexToBytes } from "@mobilecoin-ts/crypto";

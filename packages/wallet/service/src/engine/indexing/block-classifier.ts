@@ -1,6 +1,43 @@
 /**
- * Decides which outputs are deposits. See docs/wallet-service/deposits.md for the rules, and docs/internals/adr/0014 for the
- * rationale.
+ * Decides which outputs are deposits. A deposit has a nonzero value, and brings funds to one of the account's addresses, from
+ * outside the account or from another of its addresses. docs/internals/adr/0014 explains why these rules are safe.
+ *
+ * The first rule that matches an output applies:
+ *
+ *  1. It has no value, like the lock of an idempotency key: internal.
+ *  2. It is on the change subaddress, and claims a gift that the account did not fund: deposit.
+ *  3. It is on a reserved subaddress, like ordinary change, SDK merges and funded gifts: internal.
+ *  4. The account spent none of its token in the block: deposit, whatever its memo says.
+ *  5. It has a gift sender memo: deposit.
+ *  6. It has an authentic sender memo from the receiving address itself: internal.
+ *  7. It has any other sender memo: deposit. This includes a withdrawal to another customer of the same account.
+ *  8. It has a change or merge memo that adds up to inputs that the account spent in the block: internal. It is uncertain if
+ *     such memos do not add up to the block's remaining inputs.
+ *  9. It has any other change or merge memo: deposit, because the memo is forged. It is uncertain if its inputs could be
+ *     hidden: on an unassigned address, before an imported account's first block, or in blocks that no recovery has scanned.
+ *
+ * The remaining outputs have no memo:
+ *
+ * 10. A change memo is consistent with its address having paid itself, alone or in a batch: uncertain.
+ * 11. It is worth at least the inputs that the change subaddress does not account for: deposit.
+ * 12. Some inputs have no change memo, and the account has funds on unassigned addresses: uncertain.
+ * 13. Its subaddress spent more than its value in the block: uncertain, unless change memos explain all inputs, and each of
+ *     their outputs is worth at least all such outputs together.
+ * 14. The change can be on the change subaddress, or in outputs on paying subaddresses that are worth at least as much: deposit.
+ * 15. No other output can be the change: uncertain.
+ *
+ * A payment's sender is its spend subaddress, or otherwise the main address, whichever outputs funded it. The sender of a v1
+ * split is the address of the output that it splits.
+ *
+ * Without key images, any earlier output may have been spent in any block. A view-only account therefore has these rules until
+ * its key images are synced, and its uncertain outputs are then classified again:
+ *
+ * - An output with a gift sender memo, or with a sender memo from another address, is a deposit.
+ * - An output with a change or merge memo, or with a sender memo from the receiving address, is uncertain if earlier funds could
+ *   cover it. View keys cannot authenticate a sender memo, so a payment from an address to itself stays uncertain. They cannot
+ *   derive a subaddress's Fog signature either, so with Fog that payment is a deposit.
+ * - An output without a memo is uncertain if the earlier funds of its own subaddress could cover it. For subaddresses 0 and 1,
+ *   the funds of the whole account count. On an invoice's subaddress, it is a deposit.
  */
 
 import {
