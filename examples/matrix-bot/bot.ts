@@ -1,4 +1,18 @@
-/** The bot's rules. A command is decided once, in the books, and every step after that is safe to repeat. */
+/**
+ * The bot's rules. A command is decided once, in the books, and every step after that is safe to repeat.
+ *
+ * - If the bot is killed, unfinished commands resume, because books.ts stores events together with their sync token.
+ * - If the `wallet` directory is lost, deposits keep their ids, and a withdrawal's key derives from its event id.
+ * - If `books.sqlite` is restored from a backup, the bot replays the later commands, follows its own earlier replies, and
+ *   debits each withdrawal whose key was used.
+ * - If a withdrawal is unpaid after two minutes, ledger.ts cancels its key. Once the ledger shows the cancellation, the bot
+ *   refunds the amount and keeps its charge.
+ * - If a sync leaves out events, matrix.ts pages back to the previous token.
+ * - If the bot is removed and invited again, addresses from its absence count, but commands from its absence do not run.
+ * - An edit is ignored, and the bot keeps its copy of a redacted event. A command that is redacted before the bot reads it
+ *   does not run.
+ * - If a tip's mention is ambiguous, the bot asks for one recipient, and moves nothing.
+ */
 import { setTimeout } from "node:timers/promises";
 import {
   type Chat,

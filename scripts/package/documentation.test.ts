@@ -51,9 +51,9 @@ test("every relative link in either package leads to a file of that package", ()
 
 test("the client package has the pages for apps, and none about the CLI or a server's operation", () => {
   const client = collectDocumentation(root, findClient(readWorkspace(root)));
-  const pages = ["docs/reference/chat.md", "docs/command-line.md", "docs/wallet-service/operate.md"];
+  const pages = ["docs/sdk/chat.md", "docs/command-line.md", "docs/wallet-service/operate.md"];
   expect(pages.filter((page) => combined.has(page))).toEqual(pages);
-  expect(pages.filter((page) => client.has(page))).toEqual(["docs/reference/chat.md"]);
+  expect(pages.filter((page) => client.has(page))).toEqual(["docs/sdk/chat.md"]);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-/** Type-checks and runs the React files of docs/sdk/chat.md, with the React example's Vite setup. */
+/** Type-checks and runs the React files of docs/sdk/chat-react.md, with the React example's Vite setup. */
 
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -54,7 +54,7 @@ createRoot(document.body.appendChild(document.createElement("div"))).render(<Str
 `;
 
 function writeGuideFiles(directory: string, network: string): void {
-  const guide = readFileSync(new URL("../../../docs/sdk/chat.md", import.meta.url), "utf8");
+  const guide = readFileSync(new URL("../../../docs/sdk/chat-react.md", import.meta.url), "utf8");
   for (const [, name = "", code = ""] of guide.matchAll(/^```tsx\n\/\/ (\S+)\n(.*?)^```/gms)) {
     const onNetwork = code
       .replace("network: LOCAL_NETWORK", `network: ${JSON.stringify(network)}`)

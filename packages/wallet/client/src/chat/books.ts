@@ -2,6 +2,9 @@
  * Decides whom to credit for each output, and never guesses. An output belongs to the only member who has proved its
  * sender's address or, among several, to the only one who has announced it. Like a bubble, the result depends only on one
  * conversation's set of messages and the synced ledger.
+ *
+ * The user counts as a member, but an output is not listed if only the user has its sender's address. A transfer from the
+ * wallet's default address to itself is never listed. A conversation has each output in at most one of its two lists.
  */
 import type { ReceivedEntry } from "@mobilecoin-ts/sdk/internal/values";
 import { namePayment } from "./message-index.ts";

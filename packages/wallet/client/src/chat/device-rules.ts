@@ -1,4 +1,8 @@
-/** Applies what this device has read in any conversation, even if it was deleted since. It can only refuse a payment or warn of one. */
+/**
+ * Applies what this device has read in any conversation, even if it was deleted since. It can only refuse a payment or warn of
+ * one, so a bubble can offer a review that rejects. This device's clock can cause a rejection, but never makes an older
+ * address win.
+ */
 import { isUndated, MAX_TIME, type MemberFacts } from "@mobilecoin-ts/sdk/internal/values";
 import type { MessageIndex } from "./message-index.ts";
 import type { Facts, Purpose } from "./rules.ts";

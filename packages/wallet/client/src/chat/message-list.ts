@@ -1,6 +1,7 @@
 /**
  * Finds what has changed in the list that an app passes for a conversation. The app may change its array and its message
  * objects in place, so the list compares their fields with its own copies. An unchanged message costs one comparison.
+ * That comparison is fastest if the app passes the same strings in the same order.
  */
 import type { ChatMessage } from "./types.ts";
 

@@ -79,7 +79,7 @@ describe("a fixed message", () => {
     );
   });
 
-  test("has the `own` field that the reference page describes", () => {
+  test("has the `own` field that the specification describes", () => {
     const { own, to, toAddress } = FIXED.payment;
     const bytes = Buffer.from(own, "hex");
     const key = hkdfSync("sha512", ACCOUNTS.alice.viewPrivateKey.toBytes(), "mobilecoin-ts chat own", "", 32);

@@ -1,4 +1,4 @@
-/** Reads and writes the messages of docs/reference/chat.md. Every message is untrusted, and none makes the reader throw. */
+/** Reads and writes the messages of docs/protocol/chat-messages.md. Every message is untrusted, and none makes the reader throw. */
 
 import {
   AccountError,

@@ -3,6 +3,9 @@
  * idempotency key, so the ledger accepts one transaction per key, whichever address each device pays. This module therefore
  * only decides whether the key belongs to this member, and whether the journal may replace its address. See
  * "Payouts in a chat" in docs/internals/adr/0009.
+ *
+ * The store records the member and the addresses for which each key was confirmed. A new store must have read the former
+ * address in a conversation, or the key counts as used for other terms. Only a chat can change a key's address.
  */
 import { SdkError } from "../error.ts";
 import { findCallRecord } from "../payments/calls/call-records.ts";

@@ -112,6 +112,8 @@ const PADDED_LENGTH = 512;
  *
  * Browsers can clear their storage, so users must still write the phrase down.
  *
+ * It encrypts the phrase with Argon2id and AES-256-GCM, as the web wallet does, and loads that code on first use.
+ *
  * @param options The phrase's name.
  * @returns The key store.
  * @example

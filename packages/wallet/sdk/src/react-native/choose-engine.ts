@@ -5,6 +5,13 @@ import { type Engine, UnsupportedEngine } from "./engine.ts";
 /**
  * Where a wallet's cryptography runs: in the app with WebAssembly, in a hidden WebView, or in the app as plain
  * JavaScript, which is much slower.
+ *
+ * `openWallet` uses the first of these that works. Only `webview` keeps the app responsive during a payment. It needs
+ * react-native-webview, a `WalletHost`, and a system WebView as recent as Safari 17.4 or Chrome 121. The other two need
+ * expo-crypto or react-native-get-random-values if the app has no Web Crypto.
+ *
+ * The wallet falls back to `javascript` if the WebView lacks WebAssembly, as in Lockdown Mode on iOS, or has not started after
+ * 15 seconds, as under a full-screen modal on iOS. In the second case, it keeps retrying, and switches between two calls.
  */
 export type EngineKind = "webassembly" | "webview" | "javascript";
 

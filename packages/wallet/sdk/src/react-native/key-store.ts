@@ -11,7 +11,8 @@ export interface KeyStoreOptions {
   readonly name?: string;
   /**
    * Whether reading the phrase requires biometric authentication. If it does, the system destroys the entry when the
-   * user's enrolled biometrics change. Defaults to false.
+   * user's enrolled biometrics change. The option applies when a phrase is first saved. To turn it on later, save the
+   * phrase under a new `name`, and then delete the old entry. Defaults to false.
    */
   readonly requireAuthentication?: boolean;
   /** The module that accesses the Keychain or Keystore. Defaults to expo-secure-store. */
@@ -23,7 +24,7 @@ export interface KeyStore {
   /**
    * Reads the recovery phrase.
    *
-   * @returns The phrase, or undefined if none was saved.
+   * @returns The phrase, or undefined if none was saved or Android has lost all of the app's keys, as after a reinstall.
    * @throws `StoreDamaged` if a phrase was saved but the system can no longer decrypt it.
    * @example
    * ```ts
@@ -76,6 +77,8 @@ const queue = new TaskQueue();
  * Returns a store for a recovery phrase in the iOS Keychain or under an Android Keystore key.
  *
  * The phrase does not move to other devices, so users must still write it down.
+ *
+ * There is no insecure fallback. On the web, every method throws `StoreUnavailable`, so use `browserKeyStore` there.
  *
  * @param options The entry's name, and whether reading it requires biometric authentication.
  * @returns The key store.

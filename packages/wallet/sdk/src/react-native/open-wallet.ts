@@ -26,17 +26,20 @@ import { Supervisor } from "./supervisor.ts";
 import { startHostedWebView } from "./wallet-host.ts";
 
 export interface NativeWalletOptions extends Omit<PageWalletOptions, "account" | "store" | "worker"> {
-  /** The account. A copy stays in the app's memory while the wallet is open, so that a WebView can be restarted. */
+  /**
+   * The account, as a recovery phrase or other plain data. A copy stays in the app's memory while the wallet is open, so
+   * that a WebView can be restarted. There is no `signer` option, so Ledger devices are not supported.
+   */
   readonly account: PageWalletOptions["account"];
   /**
    * The name of the database that stores the wallet, or a custom store, which the caller must close. A name refers to
-   * expo-sqlite on iOS and Android, and to IndexedDB on the web. It is required except on a devnet. Pass
-   * `memoryStore()` to persist nothing.
+   * expo-sqlite on iOS and Android, and to IndexedDB on the web. Use one name for each network. It is required except on
+   * a devnet. Pass `memoryStore()` to keep the wallet only until the app's process ends.
    */
   readonly store?: string | Store;
   /** The engine to use. If it is unavailable, opening fails. Defaults to the fastest available engine. */
   readonly engine?: EngineKind;
-  /** Called when the wallet's WebView has stopped. The wallet reopens automatically. */
+  /** Called when the wallet's WebView has stopped, or has not responded for a minute. The wallet reopens automatically. */
   readonly onRestart?: (reason: string) => void;
 }
 
@@ -54,6 +57,14 @@ const THIS_PLATFORM: Platform = {
 
 /**
  * Opens a wallet in the fastest engine that the React Native app has.
+ *
+ * The wallet does not run while the app is suspended, and its calls continue afterwards. If the system stops its WebView,
+ * it reopens in a new one and repeats the interrupted calls. If that fails, a call rejects with `WorkerUnavailable`. A call
+ * that may have sent a payment rejects with `OutcomeUnknown` instead, and `data.idempotencyKey` identifies the payment.
+ *
+ * The wallet does not repeat `merge`, `gifts.claim`, `gifts.cancel` or a call that offers, accepts or cancels a swap. If one
+ * is interrupted, it rejects with `OutcomeUnknown`. Before you call it again, sync, wait for the payments in `openPayments`,
+ * and check `gifts.list()` or `swaps.list()`.
  *
  * @param options The account, its network and its store.
  * @returns The wallet. It has the methods of `OpenWallet`, but they return promises.
@@ -105,7 +116,11 @@ export async function generateMnemonic(...extra: unknown[]): Promise<string> {
 /**
  * Verifies a signed network description in the fastest available engine.
  *
- * Pass a `store`, so that an accepted file applies offline and cannot be rolled back.
+ * Pass a `store`, so that an accepted file applies offline and cannot be rolled back. A stored file still applies after
+ * it has expired, and is ignored if it is damaged or its signer is no longer pinned. If the user clears the app's data,
+ * only the built-in `asOf` and each file's expiry date limit a rollback.
+ *
+ * Render `WalletHost` before you call this function.
  *
  * @param network The description that is built into the app, or the URL of a devnet.
  * @param signedFile The downloaded file, or undefined to use only the stored one.

@@ -17,6 +17,10 @@ import { NETWORK_WANTED, type ServedWallet, WALLET_WANTED, type WantedWallet } f
 /**
  * Opens a wallet in a web worker, so that cryptography never blocks the page.
  *
+ * After its first sync, the worker uses its idle time to prepare for a payment, as `warmUp` does.
+ *
+ * A page without a bundler can import this API from `lib/sdk/browser.js`, the single-file build in the full package.
+ *
  * @param options The account, its network and the name of its IndexedDB database.
  * @returns The wallet. It has the methods of `OpenWallet`, but they return promises: see `PageWallet`.
  * @throws `WorkerUnavailable` if the worker fails to start, for example because of the page's Content Security Policy.
@@ -64,7 +68,9 @@ export async function openWallet(options: PageWalletOptions, ...extra: unknown[]
 /**
  * Verifies a signed network description in a web worker.
  *
- * Pass a `store`, so that an accepted file applies offline and cannot be rolled back.
+ * Pass a `store`, so that an accepted file applies offline and cannot be rolled back. A stored file still applies after
+ * it has expired, and is ignored if it is damaged or its signer is no longer pinned. If the user clears the app's data,
+ * only the built-in `asOf` and each file's expiry date limit a rollback.
  *
  * @param network The description that is built into the app, or the URL of a devnet.
  * @param signedFile The downloaded file, or undefined to use only the stored one.
