@@ -50,11 +50,11 @@ interface Exchange {
   readonly watch: (() => WatchedResponse) | undefined;
 }
 
-const MAX_BATCH = 1000;
+export const MAX_BATCH = 1000;
 /** The maximum number of JSON elements in a request. Syncing a view-only account requires five elements per output. */
-const MAX_ELEMENTS = 1_000_000;
+export const MAX_ELEMENTS = 1_000_000;
 /** The maximum for a ledger-only service, whose callers are the public and whose lists have at most 1,000 outputs. */
-const MAX_LEDGER_ELEMENTS = 100_000;
+export const MAX_LEDGER_ELEMENTS = 100_000;
 
 /** A JSON-RPC 2.0 handler that serves the methods of one API version. */
 export class JsonRpcApi {

@@ -57,6 +57,10 @@ type Spending = "order" | "existing" | "claim";
 export interface Declaration<Fields extends Parameters> {
   /** A one-sentence description of the method. */
   readonly summary: string;
+  /** Markdown paragraphs for `docs/reference/json-rpc.md`, with the rules that the schemas do not state. */
+  readonly details?: readonly string[];
+  /** Markdown paragraphs for that page, which state how the method differs from full-service's. */
+  readonly differences?: readonly string[];
   readonly params?: Fields;
   readonly spends?: Spending | undefined;
   /** Whether keys with payout rules are forbidden, because limits cannot measure the funds that the method exposes. */
@@ -84,7 +88,10 @@ export interface Method {
   readonly needsUnrestrictedKey: boolean;
   readonly isPolled: boolean;
   readonly spends: Spending | undefined;
+  readonly isStrict: boolean;
   readonly summary: string;
+  readonly details: readonly string[];
+  readonly differences: readonly string[];
   readonly params: readonly DescribedParameter[];
   readonly result: z.ZodType;
   /**
@@ -185,7 +192,10 @@ export function defineMethod<Fields extends Parameters>(
     needsUnrestrictedKey,
     isPolled: options.isPolled === true,
     spends,
+    isStrict,
     summary,
+    details: options.details ?? [],
+    differences: options.differences ?? [],
     params,
     result,
     async call(context, rawParams, outside = []) {

@@ -24,7 +24,7 @@ import { known } from "../values/known.ts";
 import type { Parameter, ValuesOf } from "../values/parameters.ts";
 import * as take from "../values/parameters.ts";
 import { hasSameKeys } from "./find-assigned.ts";
-import { fogInfoOf, fogInfoParameter } from "./fog-info.ts";
+import { FOG_INFO_DIFFERENCES, fogInfoOf, fogInfoParameter } from "./fog-info.ts";
 
 /** Every account has subaddresses 0 and 1, as in full-service. */
 const MIN_NEXT_SUBADDRESS = 2n;
@@ -185,10 +185,14 @@ const importRequest = model(
 /** Callers import exported secrets unchanged. These include the account's id, which the keys determine. */
 export const EXPORTED_NAMES = ["accountId"];
 
+const IMPORT_DIFFERENCES =
+  "`next_subaddress_index` has a maximum. The same keys can be imported only once, whatever their Fog settings.";
+
 export const accountKeyMethods = [
   method("create_account", "export", {
     accepts: [WHOLE_ACCOUNT],
     summary: "Creates an account with a new 24-word recovery phrase.",
+    differences: [FOG_INFO_DIFFERENCES],
     params: { ...creation, ...withFog },
     result: { account: described(accountModel, about.account) },
     run: async ({ engine }, params) => ({ account: await engine.createAccount(accountOptions(params)) }),
@@ -197,6 +201,13 @@ export const accountKeyMethods = [
     accepts: [WHOLE_ACCOUNT],
     ignores: EXPORTED_NAMES,
     summary: "Imports an account from its recovery phrase.",
+    details: [
+      "A service without a ledger requires `fog_info`, because the account's id, addresses and invoice ids depend on it. If you omit it, the error shows the network's settings. To keep addresses that have no Fog, use a ledger.",
+      "With verified blocks, an import without `first_block_index` downloads the whole chain. With it, the import first waits for Fog view, and starts earlier if Fog names an earlier output. Fog can withhold one, so choose a block before the account's first payment. New invoices must also pass that block as `first_block_index`. The scan does not delay other accounts, but `/ready` waits for it.",
+      "The service's startup time and memory grow with `subaddress_index_limit`. Repeating an assignment restores its `metadata`. A service that trusts Fog can track only 10,000 subaddresses of an account, so repeat the assignments instead if the limit would be higher.",
+      "An imported account has no record of its payments. Until it has scanned up to the height that a quorum reports, a request with an idempotency key never has the outcome `unpaid`, and a failed payment is shown as pending. The service finds paid and cancelled keys only in the blocks that it scans, so import the account from its original first block. A transaction that another service submitted can still land after that scan.",
+    ],
+    differences: [IMPORT_DIFFERENCES, FOG_INFO_DIFFERENCES],
     params: {
       mnemonic: take.code.describe(about.mnemonic),
       ...importing,
@@ -208,6 +219,8 @@ export const accountKeyMethods = [
   method("import_account_from_legacy_root_entropy", "export", {
     ignores: EXPORTED_NAMES,
     summary: "Imports a legacy account from its 32 bytes of root entropy.",
+    details: ["The rules of `import_account` apply."],
+    differences: [IMPORT_DIFFERENCES, FOG_INFO_DIFFERENCES],
     params: {
       entropy: take.bytes32.describe(about.rootEntropy),
       ...importing,
@@ -219,6 +232,11 @@ export const accountKeyMethods = [
   method("import_view_only_account", "export", {
     ignores: EXPORTED_NAMES,
     summary: "Imports a view-only account, whose spend key stays elsewhere.",
+    details: [
+      "The service scans every block for a view-only account, so the account needs no Fog, even on a service without a ledger.",
+      "View keys cannot sign a Fog address, and Fog does not find payments to an unsigned one. For a view-only Fog account, the service therefore rejects `assign_address_for_account`, and rejects `get_address_for_account` and `create_payment_request` for any index but 0. Lists still show the unsigned addresses, so do not give those to payers. Hardware wallet accounts are exempt.",
+    ],
+    differences: [IMPORT_DIFFERENCES, "The id of a view-only Fog account derives from its Fog address."],
     params: {
       viewPrivateKey: key("a private key", Scalar.fromBytes).describe(
         "The account's 32-byte private view key, in hex.",
@@ -244,6 +262,11 @@ export const accountKeyMethods = [
   }),
   method("import_view_only_account_from_hardware_wallet", "export", {
     summary: "Imports an account of the connected Ledger device, which then signs its payments.",
+    details: [
+      "The method uses the first connected device. The account has `view_only` and `managed_by_hardware_wallet` set to true. See [hardware wallets](#hardware-wallets) for the methods that use the device.",
+      "**`fog_info` exposes the spend key to the service's machine during the import.** To sign a Fog address, the device reveals the private view key of subaddress 0, which together with the account's view key determines the spend key. The service does not store that subaddress key.",
+    ],
+    differences: ["`account_index` and `since` are additions."],
     params: {
       ...creation,
       firstBlockIndex,
@@ -265,6 +288,7 @@ export const accountKeyMethods = [
   }),
   method("create_view_only_account_import_request", "export", {
     summary: "Returns the request that imports an account into another service as view-only.",
+    differences: ["`warning` is an addition."],
     params: { accountId: take.code.describe(about.accountId) },
     result: {
       jsonRpcRequest: described(importRequest, "A complete request to send to the other service."),
@@ -278,6 +302,7 @@ export const accountKeyMethods = [
   method("export_account_secrets", "export", {
     summary:
       "Returns the recovery phrase and private keys of an account, which give full control of its funds.",
+    differences: ["`warning` is an addition."],
     params: { accountId: take.code.describe(about.accountId) },
     result: {
       accountSecrets: described(accountSecretsModel, about.accountSecrets),

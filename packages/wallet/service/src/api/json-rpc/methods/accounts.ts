@@ -21,6 +21,11 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
   method(name, "read", {
     accepts: WHOLE_OBJECTS,
     summary,
+    details: [
+      "With verified blocks, a late address, invoice or key image starts a background scan from the block of its first output, and `coverage.recovery` reports the progress. Each account has one such scan, which later requests join and which survives a restart. The old deposit is listed immediately, but its funds are `unverified`, or pending in v1, until the scan has checked them. Meanwhile, statements and payments that need those funds fail with the retryable error `NotSynced`.",
+      "`backup_only_per_token` counts funds until their move is in the ledger, whether or not moves are enabled. If there are none, it is `{}`, or absent if the service has a ledger. After a restore, it is complete only once the missing invoices are recreated. Until then, a block scan reports their payments without memos as `orphaned`.",
+    ],
+    differences: ["`coverage`, `stalled_scan` and `backup_only_per_token` are additions."],
     params: { accountId: take.code.describe(about.accountId) },
     result: {
       account: described(accountModel, about.account),
@@ -113,6 +118,12 @@ export const accountMethods = [
   }),
   method("resync_account", "build", {
     summary: "Rescans the ledger for an account.",
+    details: [
+      "See [rescans](#rescans) for the calls that fail until the account has caught up. A completed `recover_account` scan is repeated too.",
+      "Over Fog, a rescan also rechecks all of the account's invoices, which finds the late payments to those in `dropped_invoice_count`. The invoices count toward the limit of 10,000 subaddresses until it has finished.",
+      "For a view-only account, a rescan keeps the key images in the account's own pending and landed transactions. It discards those that were only imported, which is how you remove wrong ones, so it needs an unrestricted API key. Their outputs are `unverified` until you call `sync_view_only_account` again. That includes the inputs of a transaction that was not submitted through this service.",
+    ],
+    differences: ["In full-service, no call fails during a rescan."],
     params: { accountId: take.code.describe(about.accountId) },
     async run({ engine }, { accountId }) {
       await engine.account(accountId).resync();
@@ -123,6 +134,10 @@ export const accountMethods = [
     isStrict: true,
     summary:
       "Starts a scan of all blocks for funds that Fog cannot find. get_account_status reports its progress.",
+    details: [
+      "The call returns immediately. The scan downloads every block from the account's first block on, needs no assigned addresses, and resumes after an outage or a restart. Payments continue meanwhile. When it finishes, `coverage.recovery` becomes null, and its findings appear in balances, lists and the deposit feed. Call the method again to scan newer blocks.",
+      "A scan also repairs a wrong balance, including that of a view-only account. It does not retract a deposit that the feed has already published.",
+    ],
     params: { accountId: take.code.describe(about.accountId) },
     result: {
       coverage: described(

@@ -62,6 +62,11 @@ export const defineAssignmentMethods = (format: typeof addressModel) => [
     ],
     summary:
       "Assigns the next subaddress of an account, or the one at subaddress_index, which makes the call repeatable.",
+    details: [
+      "Named indices run from 2 to 9,999,999. An account's first assignment selects named or sequential indices, and the other kind is then rejected.",
+      "A payment to an address that is not assigned is `orphaned` until you assign that address. After a restore, a call without `subaddress_index` is rejected until you call `set_next_subaddress_index`.",
+      "A service that trusts Fog (`--no-verify-blocks`) allows 10,000 assigned and monitored subaddresses in an account with a spend key. Those of a removed monitor count until the account is removed.",
+    ],
     params: {
       accountId: take.code.describe(about.accountId),
       metadata: take
@@ -107,6 +112,9 @@ export const addressMethods = [
   method("set_next_subaddress_index", "manage", {
     isStrict: true,
     summary: "Lets an account assign addresses sequentially again after a restore, starting at an index.",
+    details: [
+      "First repeat the lost assignments, each with its `subaddress_index` and `metadata`, because this call ends that possibility. The service cannot check your number. Do not call this method for an account that names its indices, because it makes that account sequential if the backup had no assignment.",
+    ],
     params: {
       accountId: take.code.describe(about.accountId),
       nextSubaddressIndex: take.u64.describe(
@@ -133,6 +141,7 @@ export const addressMethods = [
   listMethod("get_addresses", "read", {
     accepts: WHOLE_OBJECTS,
     summary: "Lists the assigned addresses of one account or of all accounts.",
+    differences: ["An unknown account fails with `AccountNotFound`, instead of returning an empty list."],
     params: {
       accountId: take.optional(take.code).describe(about.accountFilter),
       offset: take.withDefault(take.count, 0).describe(about.offset),

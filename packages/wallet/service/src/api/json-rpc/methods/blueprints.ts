@@ -100,6 +100,9 @@ export const blueprintMethods = [
   method("build_tx_blueprint", "build", {
     spends: "order",
     summary: "Builds a payment for review, which sign_and_submit_tx_blueprint submits.",
+    differences: [
+      "This method already signs the transaction, so a Ledger device prompts before `sign_and_submit_tx_blueprint`. The blueprint's bytes are the transaction's prefix.",
+    ],
     params: paymentParameters,
     result: {
       accountId: described(text, about.payingAccountId),
@@ -117,6 +120,9 @@ export const blueprintMethods = [
   method("sign_and_submit_tx_blueprint", "submit", {
     spends: "existing",
     summary: "Submits a payment from build_tx_blueprint; repeating the call never pays twice.",
+    differences: [
+      "Only the service that built a blueprint can submit it. A blueprint is rejected if its payment has been rebuilt since.",
+    ],
     params: {
       txBlueprintProposal: blueprintParameter.describe(
         "The result of `build_tx_blueprint`. It only identifies the transaction that the service has stored.",

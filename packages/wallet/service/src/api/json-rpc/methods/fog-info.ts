@@ -14,6 +14,9 @@ const fields = {
 
 export const fogInfoParameter = take.object(fields);
 
+export const FOG_INFO_DIFFERENCES =
+  "A Fog account can have subaddresses, and `fog_info.report_id` is used. Whitespace and line breaks in `fog_info` are ignored, and a malformed URL or key is rejected. The service does not check that the key belongs to that Fog.";
+
 /**
  * Validates and converts `fog_info`. Validation matters because an account with malformed Fog details cannot receive
  * payments. Values often come from files, so surrounding whitespace is ignored, as are line breaks in the key. Returns

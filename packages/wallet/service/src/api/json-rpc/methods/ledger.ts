@@ -147,9 +147,12 @@ const foundIn = (block: WholeBlock) => ({
   watcherInfo: watcherInfoOf(block),
 });
 
+const NEEDS_LEDGER = ["This method returns block headers, so it needs a local ledger."];
+
 export const ledgerMethods = [
   method("get_block", "read", {
     summary: "Returns a block, by its index or by the public key of one of its outputs.",
+    differences: NEEDS_LEDGER,
     params: {
       blockIndex: take
         .optional(take.u64)
@@ -174,6 +177,7 @@ export const ledgerMethods = [
   }),
   method("get_blocks", "read", {
     summary: `Returns up to ${MAX_BLOCKS} consecutive blocks.`,
+    differences: NEEDS_LEDGER,
     params: {
       firstBlockIndex: take.u64.describe("The first block to return."),
       limit: limit.describe("The maximum number of blocks to return, at most 100."),
@@ -190,6 +194,7 @@ export const ledgerMethods = [
   }),
   method("get_recent_blocks", "read", {
     summary: "Returns the latest blocks, newest first, and the network status.",
+    differences: NEEDS_LEDGER,
     params: {
       limit: take
         .withDefault(limit, RECENT_BLOCKS)
@@ -209,6 +214,7 @@ export const ledgerMethods = [
   }),
   method("search_ledger", "read", {
     summary: "Finds the block that contains an output public key or a key image.",
+    differences: NEEDS_LEDGER,
     params: {
       query: take.text.describe(
         "An output's public key or a key image, in hex. Any other string has no results.",

@@ -124,6 +124,13 @@ const syncStatusModel = model(
 export const networkMethods = [
   method("get_wallet_status", "read", {
     summary: "Returns the sync progress and total balances of all accounts.",
+    details: [
+      "The state `synced` does not cover invoice payments that wait for the watcher, or for their invoice to be recreated. `scanning` can also mean that an account's last sync failed. `unreachable` starts after 15 seconds without a response.",
+      "On a ledger with fewer than 176 outputs, every `max_spendable` counts only as many inputs as can have rings.",
+    ],
+    differences: [
+      "`max_spendable` is that of the richest account, not the first. `sync_status` is an addition.",
+    ],
     result: {
       walletStatus: described(
         object({
@@ -158,6 +165,12 @@ export const networkMethods = [
   }),
   method("get_token_metadata", "read", {
     summary: "Returns the published token metadata of mainnet and testnet, and verifies its signature.",
+    details: [
+      "The service fetches `https://config.mobilecoin.foundation/token_metadata.json` and `token_metadata.sig`, so the foundation's server sees its IP address unless you pass `--proxy`. Concurrent calls share one fetch, which may take 10 seconds and return 1 MiB for each file.",
+    ],
+    differences: [
+      "On any other network, and with `--offline`, the call fails with `Unavailable` and sends no request. A verified document is cached for an hour, and a failure or an invalid signature for a minute.",
+    ],
     result: {
       verified: described(
         bool,

@@ -68,6 +68,10 @@ export const offlineSigningMethods = [
   method("build_unsigned_transaction", "build", {
     spends: "order",
     summary: "Builds an unsigned payment for offline signing.",
+    details: [
+      "Unlike a signed transaction, an unsigned one expires after 10,000 blocks by default, which leaves time to sign it.",
+      "If the other outputs do not cover the payment, the service selects `unverified` outputs, and learns their key images from the signed transaction. If one of them turns out to be spent, the payment fails and pays nothing.",
+    ],
     params: { ...orderParameters, ...payeeParameters },
     result: unsignedResult,
     run: async ({ engine }, params) =>
@@ -112,6 +116,10 @@ export const offlineSigningMethods = [
     needsUnrestrictedKey: true,
     summary:
       "Imports key images from synced_txos or the connected Ledger device, which reveal a view-only account's spent outputs.",
+    details: [
+      "The service cannot verify a key image, and a wrong one can make a payment look `failed`. To remove wrong ones, call `resync_account`, and then sync again.",
+      "Without `synced_txos`, the call also works for an account that was imported by its view keys, but only if it is account 0 of the device.",
+    ],
     params: {
       accountId: take.code.describe(about.accountId),
       signerAccountId: take

@@ -62,6 +62,9 @@ export const transactionLogMethods = [
     isByIdentifier: true,
     summary:
       "Returns the log of a transaction, by its id or by account_id and idempotency_key; it never pays.",
+    details: [
+      "`TransactionLogNotFound` does not prove that a payment is unpaid, because its request may be in progress or missing from a restored backup.",
+    ],
     params: lookupParameters,
     result: { transactionLog: described(transactionLogModel, "The log of the payment's latest attempt.") },
     run: async ({ engine }, params) => ({ transactionLog: await readLog(engine, params) }),

@@ -142,10 +142,39 @@ function viewOnly(): RpcError {
   );
 }
 
+const CANCEL_DETAILS = [
+  "The method also cancels payments that were made through v1 or mobilecoind's API. It returns as soon as a node has accepted the cancellation, so **repeat it to poll**. All repeats together pay at most one fee, and a repeat sends a new cancellation if the last one has expired.",
+  [
+    "| `is_cancelled` | `outcome` | Meaning |",
+    "|---|---|---|",
+    "| true | `unpaid` | The ledger contains the cancellation, so the key can never pay. Only this result permits a refund. |",
+    "| false | `paid` | The key has paid. If the result has no `succeeded` log, repeat the original request to compare its terms with the ledger. |",
+    "| false | `unknown` | The ledger has not decided yet. Repeat the call. |",
+    "| false | `unpaid` | The payment was discarded or had failed, but its key can still pay. A call with `final` never has this result. |",
+  ].join("\n"),
+  "**The stop.** Before it uses the network or checks a limit, the call stores a *stop*, and the payment's log gets `is_cancel_requested`. From then on, this store neither builds nor sends the payment, and every API rejects its submission. Its unused approvals become `refused`, and for two days from the original request, a repeat that needs approval fails with `ApprovalRefused`.",
+  "**Without `final`,** the service sends a cancellation only if a node, a client or a signer may have a transaction of the payment, or if the payment is in doubt after a restore. It stops any other payment for free, and repeating that payment's request sends it again. An unknown key fails with `TransactionLogNotFound`, and stores no stop.",
+  "**With `final`,** the service also *bars* the key: it rejects every later request for it, unless the key has already paid. It then sends a cancellation in every case. The service cannot detect a wrong key or account, and would cancel an unused key while the real payment can still be made, so pay and cancel from one stored request. A key that never had a transaction gets no log and no withdrawal event.",
+  "**After a restore,** repeat each cancellation that has not finished. An earlier backup lacks the stop and the bar, so the restored service resends a payment that was pending in it, and the result can be `paid`.",
+  "**The fee** counts as a payment for `daily_limits`, `max_fees` and `approval_above`, but has no payee for `allowed_addresses` to restrict. After `LimitExceeded`, `ApprovalNeeded` or `InsufficientFunds`, the payment is stopped but still open, so resolve the cause and repeat the call. The cancellation has its own log, whose `cancels` is the payment's key. It is neither a deposit nor a withdrawal, and a statement lists it as a `cancellation`.",
+  "**Rate limits.** An API key has three allowances of `calls_per_minute`: for new cancellations, for their repeats, and for all other calls. A call that fails with `RateLimited` stores no stop.",
+  "**An unknown parameter** stores the stop, sends no cancellation, and fails with `InvalidParams` and an unknown outcome. So does `fee_token_id` or `spend_subaddress` without `final`. Repeat the call without the parameter. In a [whole request](#whole-objects), those two describe the payment and are ignored, so send them with only the account, the key and `final`. `dry_run` and `max_fee_value` always apply to the cancellation.",
+  "**Some payments can be stopped, but never cancelled:**",
+  [
+    "- A view-only account without a hardware wallet cannot sign a cancellation, so the error is `ViewOnly`. Complete the payment by building it again with the same key, or cancel it with `final` in a service that has the spend key, which needs no record of it.",
+    "- The service knows no lock of a transaction that was built elsewhere, by mobilecoind's `Generate…` methods or with a `tx_private_key`, or that was migrated from full-service. The error is `InvalidPayment`. Its builder may make another transaction, so do not automate a refund or a replacement. First stop everything that can build or submit the payment, wait for the tombstone block of every transaction that was built for it, and check that the statement has none of them. Cancelling a key of your own does not affect such a transaction.",
+  ].join("\n"),
+  "Merges, gift claims and cancellations pay only the account itself. Once they are sent, they cannot be stopped, and the error is `InvalidPayment`.",
+];
+
 export const transactionMethods = [
   method("build_transaction", "build", {
     spends: "order",
     summary: "Builds and signs a payment, which submit_transaction sends.",
+    details: [
+      "The transaction counts against the API key's limits, because anyone who has it can submit it. It does not lock its inputs: later payments prefer other outputs, but use these if they have to, and then only the first transaction to reach the ledger is paid. The call rejects the key of a payment that is waiting for change.",
+      "On an offline service, the fee defaults to 0.0004 MOB or 0.00256 eUSD. The block version is that of the ledger's last block, and the tombstone block is counted from that block, so set `tombstone_block` if the copy is old. An offline service cannot pay a Fog address, because that needs a report from its Fog server.",
+    ],
     params: paymentParameters,
     result: proposal,
     run: async ({ engine }, params) => build(await readPaymentOrder(engine, params)),
@@ -160,6 +189,14 @@ export const transactionMethods = [
   method("build_and_submit_transaction", "submit", {
     spends: "order",
     summary: "Builds and submits a payment; retries with the same idempotency_key pay only once.",
+    details: [
+      "Concurrent payments use different inputs, or wait for change. A waiting payment has no log until its transaction is built. A failed payment that is retried under its key keeps its log. While the account is behind the network, a lack of funds is reported as the retryable error `NotSynced`.",
+      "With verified blocks, a repeated key needs the block that contains its payment. If no archive supplies it within 5 seconds, the call fails with a retryable `NodeUnavailable` that names the block. Other payments, `/health` and `/ready` are not affected.",
+    ],
+    differences: [
+      "`tx_proposal` is null if the key was paid elsewhere or before a restore, or if the payment was submitted but its transaction could not be read back.",
+      "The repeat of a request whose client has disconnected [is rejected](#retries-without-a-key).",
+    ],
     params: withdrawalParameters,
     accepts: [WHOLE_LOG, WHOLE_EVENT],
     result: {
@@ -176,6 +213,11 @@ export const transactionMethods = [
     isStrict: true,
     summary:
       "Merges an account's outputs and pays its balance of a token to one address; retries pay only once, and dry_run only returns a quote.",
+    details: [
+      "The call needs the account's spend key. It returns after the merges, which take at least one block for each round of up to 16. A dry run also waits for the account's pending payments and appears in the audit log, but does not bind the key, check limits or request approval.",
+      "Limits and approvals apply to the amount plus all fees, before the first merge, and the API key's maximum fee applies to each transaction. A deposit that arrives while an approval is pending stays in the account. The merge fees count against the daily limit even if the sweep fails, and appear in the audit log under a key that starts with `sweep-merges-`. Revoking the API key stops the sweep before its next transaction.",
+      "A restored service does not know the amount of a sweep that was paid after the backup. Repeating that sweep pays nothing and fails with `IdempotencyKeyReused`. It gets no log or event, so find it in the statement.",
+    ],
     params: {
       ...sweepParameters,
       dryRun: take
@@ -206,6 +248,12 @@ export const transactionMethods = [
   method("submit_transaction", "submit", {
     spends: "existing",
     summary: "Submits a signed transaction; repeating the call never pays twice.",
+    details: [
+      "The service sends exactly this transaction or rejects it, and the API key's limits apply to this transaction's fee. An older build of a payment is accepted while it can still land, unless another build is pending. A submitted transaction is never rebuilt automatically. If the network's fees change while it is pending, build it again with the same `idempotency_key`, and submit the result.",
+      "If the service has the paying account, submitting the transaction that has landed succeeds and sends nothing. So does submitting a payment that had failed in a restored backup, whose log is returned with `doubt`.",
+      "If the service lacks the paying account, it only relays the transaction to a node. A repeat after it has landed then fails with `ContainsSpentKeyImage` and an unknown outcome, which does not mean that the payment failed.",
+      "The error `TransactionFailed` means that the whole payment has failed, so build it again with the same `idempotency_key`. `TransactionSuperseded` means that this transaction cannot land, but another one has made the payment or may still make it, so do not pay again.",
+    ],
     params: submitParameters,
     result: {
       transactionLog: described(nullable(transactionLogModel), about.submittedLog),
@@ -224,6 +272,7 @@ export const transactionMethods = [
     isPolled: true,
     summary:
       "Stops a payment and cancels it, unless it lands first; final also cancels a failed or unknown idempotency_key, and dry_run only returns the fee.",
+    details: CANCEL_DETAILS,
     params: cancelParameters,
     result: {
       outcome: outcomeModel,

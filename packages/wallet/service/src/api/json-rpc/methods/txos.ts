@@ -85,11 +85,15 @@ export async function* listTxos(
   if (owner !== undefined) settled(engine, owner);
 }
 
+const TXO_DIFFERENCES =
+  "Outputs that were sent to others have no `shared_secret` or `memo`, and orphaned outputs have no `memo`.";
+
 export const txoMethods = [
   method("get_txo", "read", {
     accepts: WHOLE_OBJECTS,
     isByIdentifier: true,
     summary: "Returns an output, by its id or public key.",
+    differences: [TXO_DIFFERENCES],
     params: {
       txoId: take
         .optional(take.code)
@@ -111,6 +115,13 @@ export const txoMethods = [
   listMethod("get_txos", "read", {
     accepts: WHOLE_OBJECTS,
     summary: "Lists the outputs of an address, of an account or of all accounts, newest first.",
+    details: [
+      "A service that trusts Fog lists received outputs with a blank `e_fog_hint`. `get_mc_protocol_txo` returns the complete output.",
+    ],
+    differences: [
+      "An unknown account fails with `AccountNotFound`, instead of returning an empty list.",
+      TXO_DIFFERENCES,
+    ],
     params: txoQuery,
     result: { ids: "txoIds", map: "txoMap", item: txoModel, identify: ({ id }) => id },
     run: ({ engine }, query) => listTxos(engine, query),
@@ -152,6 +163,7 @@ export const txoMethods = [
   method("validate_sender_memo", "read", {
     accepts: WHOLE_OBJECTS,
     summary: "Checks that an output's sender memo was written by the owner of an address.",
+    differences: ["For other memo types, the result is false instead of an error."],
     params: {
       txoId: take.code.describe(about.txoId),
       senderAddress: take.address.describe("The Base58 address of the supposed sender."),

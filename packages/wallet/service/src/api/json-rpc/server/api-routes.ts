@@ -16,7 +16,7 @@ import type { JsonRpcApi } from "../api.ts";
 import { helpText, openRpcDocument } from "../description.ts";
 
 /** The maximum size of a request body, which is enough for the key images of 100,000 outputs. */
-const MAX_BODY_BYTES = 32 * 1024 * 1024;
+export const MAX_BODY_BYTES = 32 * 1024 * 1024;
 
 /** Adds the routes of one API version: calls by POST, and its help and OpenRPC document by GET. */
 export function addApiRoutes(app: HttpApp, path: string, api: JsonRpcApi, version: string): void {

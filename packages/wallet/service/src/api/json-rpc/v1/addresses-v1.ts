@@ -52,6 +52,7 @@ export const addressMethodsV1 = [
   }),
   method("check_b58_type", "read", {
     summary: "Returns the type and contents of a base58 code.",
+    differences: ["The result has `token_id` if a payment request is not for MOB."],
     params: { b58Code: take.text.describe(about.b58Code) },
     result: {
       b58Type: described(text, about.b58Type),

@@ -74,6 +74,9 @@ export const giftCodeMethods = [
     spends: "order",
     summary:
       "Creates a gift code and builds the payment that funds it, for submit_gift_code. mobilecoin-ts wallets, full-service and mobilecoind can claim it, but the Android and iOS SDKs cannot.",
+    differences: [
+      "A gift that does not exceed the minimum fee is rejected, because it could not be claimed. The gift methods reject `idempotency_key`.",
+    ],
     params: {
       ...orderParametersV1,
       valuePmob: take.u64.describe("The gift's value in picoMOB, from which its claim pays a fee."),
@@ -107,6 +110,9 @@ export const giftCodeMethods = [
   method("submit_gift_code", "submit", {
     spends: "existing",
     summary: "Submits the payment that funds a gift code, and stores the code until remove_gift_code.",
+    differences: [
+      "A code that does not match its proposal is rejected, and so is a gift that does not exceed the minimum fee.",
+    ],
     params: {
       fromAccountId: take.code.describe(about.payingAccountId),
       giftCodeB58,
@@ -176,6 +182,24 @@ export const giftCodeMethods = [
   method("claim_gift_code", "submit", {
     spends: "claim",
     summary: "Pays a gift, less the fee, to any address, by default a newly assigned address of the account.",
+    details: [
+      "The method accepts a code from `build_gift_code`, the SDK's `gifts.create` or the web wallet. It pays any address, such as a phone's, in one transaction. An account that names its address indices needs `address`, and so does a restored account until you call `set_next_subaddress_index`.",
+      "Repeat the call with the same parameters until its result is final. For a code from `build_gift_code`, at most one call succeeds:",
+      [
+        "| Result | Meaning |",
+        "|---|---|",
+        "| Success | The claim was paid. If the recipient is an account of this service, `txo_id` identifies the output in `get_txo` and in the deposit feed. |",
+        "| An error whose `data.facts.outcome` is `unknown` | The claim may have been paid, or may still be paid. Repeat the call. |",
+        "| An error whose `data.code` is `TransactionFailed` | The claim paid nothing. Repeat the call. |",
+        "| `GiftCodeNotYetAvailable` | The gift is not funded yet, or this service is already claiming it. Repeat the call later. |",
+        "| `GiftCodeClaimed` with the outcome `paid` | An earlier call with these parameters was paid. `data.facts` has the output's `txo_id` and `public_key`. |",
+        "| `GiftCodeClaimed` with any other outcome, or none | No claim that the service has stored for these parameters was paid. |",
+      ].join("\n"),
+      "The service stores a claim only if it has the recipient's spend key. If any other claim has an unknown outcome, and its repeat reports `GiftCodeClaimed`, check the recipient's wallet.",
+    ],
+    differences: [
+      "The call succeeds only once the claim is in the ledger, and waits up to 20 seconds for that. full-service returns as soon as it has submitted the claim, although a competing claim can still win.",
+    ],
     params: {
       giftCodeB58,
       accountId: take.code.describe("The `id` of the account that claims the gift."),

@@ -69,6 +69,7 @@ export const receiptMethodsV1 = [
   }),
   method("check_receiver_receipt_status", "read", {
     summary: "Checks whether the payment described by a receipt has arrived.",
+    differences: ["Receipts without `masked_token_id` and `version` are accepted too."],
     params: {
       address: take.address.describe(about.anyAssignedAddress),
       receiverReceipt: receiptParameter.describe(about.receipt),

@@ -62,6 +62,10 @@ export const transactionLogMethodsV1 = [
   listMethod("get_transaction_logs_for_account", "read", {
     summary:
       "Lists an account's sent and received logs. The page applies only to the sorted ids, and the block range only to sent logs.",
+    details: [
+      "As in full-service, the map has the whole history, regardless of `offset` and `limit`. To page through a long history, use v2's `get_transaction_logs`.",
+    ],
+    differences: ["`offset` and `limit` always apply to the ids."],
     params: {
       accountId: take.code.describe(about.accountId),
       ...pageParameters,

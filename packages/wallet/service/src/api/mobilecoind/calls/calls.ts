@@ -19,6 +19,8 @@ interface Rules<Request> {
   readonly scope: Scope;
   /** Whether keys with payout rules are forbidden, because limits cannot measure the funds that the method exposes. */
   readonly needsUnrestrictedKey?: boolean;
+  /** Markdown paragraphs for `docs/reference/mobilecoind.md`, with the behavior that a client of mobilecoind may not expect. */
+  readonly notes?: readonly string[];
   /** Set if the method sends a payment. Returns its outcome if the request fails before it reaches the account. */
   readonly findOutcome?: (request: Request) => PaymentOutcome | undefined;
 }

@@ -41,24 +41,31 @@ function startLongQuery(): Disposable {
   };
 }
 
+const NEEDS_LEDGER = ["This method needs a local ledger."];
+
+const BLOCKS_DATA_NOTES = [
+  ...NEEDS_LEDGER,
+  `A query of more than ${MAX_LEDGER_ITEMS} blocks must fit into ${MAX_BLOCKS_MIB} MiB, and only one such query runs at a time. The blocks that a query lists more than once can have ${MAX_REPEATED_OUTPUTS} outputs in total.`,
+];
+
 /** The methods that query any block or output in the ledger. */
 export const ledgerCalls = [
   call(rpc.getLedgerInfo, "read", async (_, daemon) => {
     const block = await readLatest(daemon.requireEngine());
     return { blockCount: block.index + 1n, txoCount: block.firstTxOutIndex + BigInt(block.outputs.length) };
   }),
-  call(rpc.getBlockInfo, "read", async ({ block: index }, daemon) => {
+  call(rpc.getBlockInfo, { scope: "read", notes: NEEDS_LEDGER }, async ({ block: index }, daemon) => {
     const { keyImages, outputs } = await daemon.requireEngine().ledger.block(index);
     return { keyImageCount: BigInt(keyImages.length), txoCount: BigInt(outputs.length) };
   }),
-  call(rpc.getBlock, "read", async ({ block }, daemon) =>
+  call(rpc.getBlock, { scope: "read", notes: NEEDS_LEDGER }, async ({ block }, daemon) =>
     blockResponse(await daemon.requireEngine().ledger.block(block)),
   ),
-  call(rpc.getLatestBlock, "read", async (_, daemon) => {
+  call(rpc.getLatestBlock, { scope: "read", notes: NEEDS_LEDGER }, async (_, daemon) => {
     const from = daemon.requireEngine();
     return blockResponse(await from.ledger.block(findLatestIndex(from)));
   }),
-  call(rpc.getBlocksData, "read", async ({ blocks }, daemon) => {
+  call(rpc.getBlocksData, { scope: "read", notes: BLOCKS_DATA_NOTES }, async ({ blocks }, daemon) => {
     const isLong = blocks.length > MAX_LEDGER_ITEMS;
     using _turn = isLong ? startLongQuery() : undefined;
     const from = daemon.requireEngine();

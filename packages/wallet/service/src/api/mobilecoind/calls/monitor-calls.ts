@@ -13,11 +13,21 @@ import { call, rpc, unrestricted } from "./calls.ts";
 
 const MAX_U64 = (1n << 64n) - 1n;
 
+const STATUS_NOTES = [
+  "During a background scan of verified blocks, `next_block` stays at the block of the oldest output that the scan has not checked.",
+];
+
 /** The methods that manage monitors and report their outputs. */
 export const monitorCalls = [
   call(
     rpc.addMonitor,
-    unrestricted("export"),
+    {
+      ...unrestricted("export"),
+      notes: [
+        "A monitor uses the same account as JSON-RPC, so both APIs see the same funds. If another API removes that account, the monitor is removed too, and does not return if the account is imported again.",
+        "A service that trusts Fog rejects a monitor without Fog. Calls for a stored monitor that it cannot serve fail.",
+      ],
+    },
     async ({ accountKey, firstSubaddress, numSubaddresses, firstBlock, name }, daemon) => {
       if (accountKey === undefined) throw invalidArgument("account_key");
       const { monitors } = await daemon.opened();
@@ -33,18 +43,22 @@ export const monitorCalls = [
   call(rpc.getMonitorList, "read", async (_, daemon) => {
     return { monitorIdList: (await daemon.opened()).monitors.list.map(({ id }) => id) };
   }),
-  call(rpc.getMonitorStatus, unrestricted("export"), async ({ monitorId }, daemon) => {
-    const { engine, monitors } = await daemon.opened();
-    const monitor = monitors.get(monitorId);
-    const { firstSubaddress, numSubaddresses, firstBlock } = monitor;
-    return {
-      status: {
-        accountKey: accountKeyToApi(monitors.keyOf(monitor)),
-        ...{ firstSubaddress, numSubaddresses, firstBlock },
-        nextBlock: await findNextBlock(engine, monitor),
-      },
-    };
-  }),
+  call(
+    rpc.getMonitorStatus,
+    { ...unrestricted("export"), notes: STATUS_NOTES },
+    async ({ monitorId }, daemon) => {
+      const { engine, monitors } = await daemon.opened();
+      const monitor = monitors.get(monitorId);
+      const { firstSubaddress, numSubaddresses, firstBlock } = monitor;
+      return {
+        status: {
+          accountKey: accountKeyToApi(monitors.keyOf(monitor)),
+          ...{ firstSubaddress, numSubaddresses, firstBlock },
+          nextBlock: await findNextBlock(engine, monitor),
+        },
+      };
+    },
+  ),
   call(rpc.getUnspentTxOutList, "read", async ({ monitorId, subaddressIndex, tokenId }, daemon) => {
     return { outputList: await outputsOf(daemon, monitorId, { subaddressIndex, tokenId }) };
   }),

@@ -78,17 +78,30 @@ const findOutcome = ({ outlayList }: SendPaymentRequest) =>
 
 /** The methods that send payments. */
 export const paymentCalls = [
-  call(rpc.sendPayment, { scope: "submit", findOutcome }, (request, daemon, context) =>
-    send(
-      daemon,
-      request,
-      request.outlayList.map((outlay) => outlayFromApi(outlay, request.tokenId)),
-      context,
-    ),
+  call(
+    rpc.sendPayment,
+    {
+      scope: "submit",
+      findOutcome,
+      notes: [
+        "The repeat of an abandoned call [is rejected](json-rpc.md#retries-without-a-key). To make every retry safe, set `tx_private_key` in the outlay. That key determines the output, which the ledger accepts only once.",
+      ],
+    },
+    (request, daemon, context) =>
+      send(
+        daemon,
+        request,
+        request.outlayList.map((outlay) => outlayFromApi(outlay, request.tokenId)),
+        context,
+      ),
   ),
   call(
     rpc.payAddressCode,
-    { scope: "submit", findOutcome: () => "unpaid" },
+    {
+      scope: "submit",
+      findOutcome: () => "unpaid",
+      notes: ["The repeat of an abandoned call [is rejected](json-rpc.md#retries-without-a-key)."],
+    },
     async ({ amount: value, receiverB58Code, ...options }, daemon, context) => {
       if (value === 0n) throw invalidArgument("amount");
       const receiver = parseAddressCode("receiver_b58_code", receiverB58Code);
@@ -97,7 +110,13 @@ export const paymentCalls = [
   ),
   call(
     rpc.submitTx,
-    { scope: "submit", findOutcome: () => "unknown" },
+    {
+      scope: "submit",
+      findOutcome: () => "unknown",
+      notes: [
+        "The transaction is sent unchanged, under the rules of [`submit_transaction`](json-rpc.md#submit_transaction).",
+      ],
+    },
     async ({ txProposal }, daemon, context) => {
       const proposal = txProposalFromApi(txProposal);
       using deadline = watchDeadline(context);

@@ -3,6 +3,10 @@ import { failed } from "../../shared/grpc-errors.ts";
 import type { Daemon } from "../daemon.ts";
 import { call, rpc, unrestricted } from "./calls.ts";
 
+const PASSWORD_NOTES = [
+  "If `mobilecoin mobilecoind` starts with a locked store, `UnlockDb` unlocks it, and `SetDbPassword` changes the password. The store's passphrase is that password in hex. In `wallet-service`, both methods fail with `AlreadyUnlocked`.",
+];
+
 /** The methods for the service's version, network status and database password. */
 export const serviceCalls = [
   call(rpc.getVersion, "read", () => ({ version: VERSION })),
@@ -26,11 +30,15 @@ export const serviceCalls = [
       chainId: daemon.chainId,
     };
   }),
-  call(rpc.setDbPassword, unrestricted("export"), async ({ password }, daemon) => {
-    await lockOf(daemon).setPassword(password);
-    return {};
-  }),
-  call(rpc.unlockDb, unrestricted("export"), async ({ password }, daemon) => {
+  call(
+    rpc.setDbPassword,
+    { ...unrestricted("export"), notes: PASSWORD_NOTES },
+    async ({ password }, daemon) => {
+      await lockOf(daemon).setPassword(password);
+      return {};
+    },
+  ),
+  call(rpc.unlockDb, { ...unrestricted("export"), notes: PASSWORD_NOTES }, async ({ password }, daemon) => {
     await lockOf(daemon).unlock(password);
     return {};
   }),

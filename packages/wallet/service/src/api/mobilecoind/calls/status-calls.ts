@@ -13,58 +13,74 @@ interface SenderReceipt {
   readonly tombstone: bigint;
 }
 
+const SENDER_NOTES = [
+  "The result is the [status of the whole payment](#receipts). A failed payment is `TransactionFailureKeyImageAlreadySpent` if one of its inputs is spent. Otherwise, it is `Unknown` until the tombstone block, and then `TombstoneBlockExceeded`.",
+];
+
+const RECEIVER_NOTES = [
+  "The result is the [status of the whole payment](#receipts). A failed payment is `Unknown` until the tombstone block, and then `TombstoneBlockExceeded`.",
+];
+
 /**
  * The methods that report the status of a payment. A receipt of one of the service's payments has the status of
  * that payment, even if its transaction was replaced, and reveals nothing to Fog's operator. Any other receipt is looked
  * up in the ledger (03 section 2.16.8).
  */
 export const statusCalls = [
-  call(rpc.getTxStatusAsSender, "read", async ({ senderTxReceipt, receiverTxReceiptList }, daemon) => {
-    const { keyImageList = [], tombstone = 0n } = senderTxReceipt ?? {};
-    if (keyImageList.length === 0) throw invalidArgument("sender_receipt.key_image_list");
-    if (tombstone === 0n) throw invalidArgument("sender_receipt.tombstone");
-    if (receiverTxReceiptList.length === 0) {
-      throw invalidArgument("receiver_receipt.receiver_tx_receipt_list");
-    }
-    const { engine } = await daemon.opened();
-    const receipt = {
-      publicKeys: receiverTxReceiptList.map(({ txPublicKey }) => txPublicKey?.data ?? new Uint8Array(0)),
-      keyImages: keyImageList.map(({ data }) => data),
-      tombstone,
-    };
-    const log = await engine.reads.findLogOfReceipt(receipt);
-    if (log === undefined)
-      return {
-        status: await readUnlogged(engine, receipt.publicKeys, tombstone, () =>
-          readSenderStatus(engine, receipt),
-        ),
+  call(
+    rpc.getTxStatusAsSender,
+    { scope: "read", notes: SENDER_NOTES },
+    async ({ senderTxReceipt, receiverTxReceiptList }, daemon) => {
+      const { keyImageList = [], tombstone = 0n } = senderTxReceipt ?? {};
+      if (keyImageList.length === 0) throw invalidArgument("sender_receipt.key_image_list");
+      if (tombstone === 0n) throw invalidArgument("sender_receipt.tombstone");
+      if (receiverTxReceiptList.length === 0) {
+        throw invalidArgument("receiver_receipt.receiver_tx_receipt_list");
+      }
+      const { engine } = await daemon.opened();
+      const receipt = {
+        publicKeys: receiverTxReceiptList.map(({ txPublicKey }) => txPublicKey?.data ?? new Uint8Array(0)),
+        keyImages: keyImageList.map(({ data }) => data),
+        tombstone,
       };
-    const hasLostInput = log.status === "failed" && (await hasSpentInput(engine, log));
-    return {
-      status: hasLostInput
-        ? TxStatus.TransactionFailureKeyImageAlreadySpent
-        : toStatus(engine, log, tombstone),
-    };
-  }),
-  call(rpc.getTxStatusAsReceiver, "read", async ({ receipt, monitorId }, daemon) => {
-    const { txOutHash: hash, tombstone = 0n, txPublicKey, confirmationNumber } = receipt ?? {};
-    if (hash?.length !== 32) throw invalidArgument("receipt.tx_out_hash");
-    if (tombstone === 0n) throw invalidArgument("receipt.tombstone");
-    const { engine, monitors } = await daemon.opened();
-    const publicKey = txPublicKey?.data ?? new Uint8Array(0);
-    const log = await engine.reads.findLogOfReceipt({ publicKeys: [publicKey], txOutHash: hash });
-    const status = log
-      ? toStatus(engine, log, tombstone)
-      : await readUnlogged(engine, [publicKey], tombstone, () =>
-          readReceiverStatus(engine, publicKey, hash, tombstone),
-        );
-    if (status !== TxStatus.Verified || monitorId.length === 0) return { status };
-    if (monitorId.length !== 32) throw invalidArgument("monitor_id");
-    const { viewPrivateKey } = monitors.keyOf(monitors.get(monitorId));
-    if (confirmationNumber?.length !== 32) throw invalidArgument("receipt.confirmation_number");
-    const isValid = validateConfirmationNumber(confirmationNumber, publicKey, viewPrivateKey);
-    return { status: isValid ? TxStatus.Verified : TxStatus.InvalidConfirmationNumber };
-  }),
+      const log = await engine.reads.findLogOfReceipt(receipt);
+      if (log === undefined)
+        return {
+          status: await readUnlogged(engine, receipt.publicKeys, tombstone, () =>
+            readSenderStatus(engine, receipt),
+          ),
+        };
+      const hasLostInput = log.status === "failed" && (await hasSpentInput(engine, log));
+      return {
+        status: hasLostInput
+          ? TxStatus.TransactionFailureKeyImageAlreadySpent
+          : toStatus(engine, log, tombstone),
+      };
+    },
+  ),
+  call(
+    rpc.getTxStatusAsReceiver,
+    { scope: "read", notes: RECEIVER_NOTES },
+    async ({ receipt, monitorId }, daemon) => {
+      const { txOutHash: hash, tombstone = 0n, txPublicKey, confirmationNumber } = receipt ?? {};
+      if (hash?.length !== 32) throw invalidArgument("receipt.tx_out_hash");
+      if (tombstone === 0n) throw invalidArgument("receipt.tombstone");
+      const { engine, monitors } = await daemon.opened();
+      const publicKey = txPublicKey?.data ?? new Uint8Array(0);
+      const log = await engine.reads.findLogOfReceipt({ publicKeys: [publicKey], txOutHash: hash });
+      const status = log
+        ? toStatus(engine, log, tombstone)
+        : await readUnlogged(engine, [publicKey], tombstone, () =>
+            readReceiverStatus(engine, publicKey, hash, tombstone),
+          );
+      if (status !== TxStatus.Verified || monitorId.length === 0) return { status };
+      if (monitorId.length !== 32) throw invalidArgument("monitor_id");
+      const { viewPrivateKey } = monitors.keyOf(monitors.get(monitorId));
+      if (confirmationNumber?.length !== 32) throw invalidArgument("receipt.confirmation_number");
+      const isValid = validateConfirmationNumber(confirmationNumber, publicKey, viewPrivateKey);
+      return { status: isValid ? TxStatus.Verified : TxStatus.InvalidConfirmationNumber };
+    },
+  ),
 ];
 
 /** Converts a payment's status. The API has no general failure, so a failure is reported once the receipt has expired. */

@@ -71,6 +71,15 @@ async function generate(
   return proposal;
 }
 
+const GIFT_NOTES = [
+  "Unlike mobilecoind, the service rejects a gift that does not exceed the minimum fee, because it could not be claimed. The Android and iOS SDKs cannot claim these codes.",
+];
+
+const SWAP_NOTES = [
+  "As in mobilecoind, the offer has no membership proofs. Before you send it to a phone, pass its `tx_out_global_indices` to `GetMembershipProofs`, and copy the proofs into `tx_in.proofs` in that order.",
+  "The service neither stores the offer nor reserves its output. To cancel an offer, spend that output, for example with `GenerateTx` and `SubmitTx`. **Any other payment or merge from the account may also select the output, which cancels the offer without notice.** To keep offers open, make them from a dedicated account, name the inputs of that account's payments, and do not use `--merge` for the offered token.",
+];
+
 /** The methods that build transactions for the client to submit. */
 export const transactionCalls = [
   call(rpc.generateTx, "build", async (request, daemon, context) => {
@@ -98,30 +107,34 @@ export const transactionCalls = [
     );
     return { txProposal: txProposalToApi(proposal) };
   }),
-  call(rpc.generateTransferCodeTx, "build", async (request, daemon, context) => {
-    const { value, tokenId, memo } = request;
-    const mnemonic = generateMnemonic();
-    const receiver = AccountKey.fromMnemonic(mnemonic).defaultSubaddress;
-    const outlay = { amount: { value, tokenId }, receiver };
-    const proposal = await generate(daemon, request, context, [outlay], {
-      memo: memoFromApi(undefined),
-      isGift: true,
-    });
-    const txOutPublicKey = proposal.tx.prefix.outputs[proposal.outlays[0]!.txOutIndex]!.publicKey;
-    const bip39Entropy = mnemonicEntropy(mnemonic);
-    const payload = {
-      entropy: { kind: "bip39Entropy", bytes: bip39Entropy },
-      txOutPublicKey,
-      memo,
-    } as const;
-    return {
-      txProposal: txProposalToApi(proposal),
-      txPublicKey: { data: txOutPublicKey },
-      memo,
-      b58Code: encodePrintable({ kind: "transferPayload", payload }),
-      bip39Entropy,
-    };
-  }),
+  call(
+    rpc.generateTransferCodeTx,
+    { scope: "build", notes: GIFT_NOTES },
+    async (request, daemon, context) => {
+      const { value, tokenId, memo } = request;
+      const mnemonic = generateMnemonic();
+      const receiver = AccountKey.fromMnemonic(mnemonic).defaultSubaddress;
+      const outlay = { amount: { value, tokenId }, receiver };
+      const proposal = await generate(daemon, request, context, [outlay], {
+        memo: memoFromApi(undefined),
+        isGift: true,
+      });
+      const txOutPublicKey = proposal.tx.prefix.outputs[proposal.outlays[0]!.txOutIndex]!.publicKey;
+      const bip39Entropy = mnemonicEntropy(mnemonic);
+      const payload = {
+        entropy: { kind: "bip39Entropy", bytes: bip39Entropy },
+        txOutPublicKey,
+        memo,
+      } as const;
+      return {
+        txProposal: txProposalToApi(proposal),
+        txPublicKey: { data: txOutPublicKey },
+        memo,
+        b58Code: encodePrintable({ kind: "transferPayload", payload }),
+        bip39Entropy,
+      };
+    },
+  ),
   call(rpc.generateMixedTx, unrestricted("build"), async (request, daemon) => {
     const { feeTokenId, fee, tombstone, changeSubaddress, inputList } = request;
     const outlays = request.outlayList.map((outlay) => outlayFromApi(outlay, outlay.tokenId));
@@ -178,7 +191,7 @@ export const transactionCalls = [
       return { txProposal: txProposalToApi(await spendAll(engine, order, inputs, addressFromApi(receiver))) };
     },
   ),
-  call(rpc.generateSwap, unrestricted("build"), async (request, daemon) => {
+  call(rpc.generateSwap, { ...unrestricted("build"), notes: SWAP_NOTES }, async (request, daemon) => {
     const { input, counterValue, counterTokenId, changeSubaddress } = request;
     const { open, monitor, account } = await senderOf(daemon, request);
     if (input === undefined) throw invalidArgument("input");
