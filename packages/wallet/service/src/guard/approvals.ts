@@ -26,7 +26,11 @@ interface ApprovalEvent {
   readonly approval: Approval | undefined;
 }
 
-/** The recent approvals and their changes, which are derived from the audit log. */
+/**
+ * The recent approvals and their changes, which are derived from the audit log. An approval covers one account, idempotency
+ * key, list of payees and amounts, and redemption memo, and no higher fee. If its payment fails, it still shows as `used`, but
+ * covers another attempt until it expires. A gift's payee is shown as `gift code`, because its address is new in every request.
+ */
 export class Approvals {
   readonly #byId = new Map<number, TrackedApproval>();
   readonly #events: ApprovalEvent[] = [];

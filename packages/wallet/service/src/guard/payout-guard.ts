@@ -63,6 +63,15 @@ interface Options {
  * Enforces each API key's payout rules before a transaction is signed or sent. Decisions are made one at a time, so
  * concurrent payments cannot together exceed a limit. Each decision is written to the audit log before it takes effect,
  * so it survives a restart.
+ *
+ * - Everything that leaves the account counts, and so does an output that the feed would list as a deposit.
+ * - Building, submitting and retrying under one idempotency key count once per UTC day, with the highest fee. Transactions
+ *   that were generated separately with one `tx_private_key` each count, although only one can land.
+ * - A payment does not count while its log is `failed`. It counts again if it is retried or turns out to be paid.
+ * - A transaction that another key built also counts for the key that submits it, or reads it before its submission.
+ * - A hardware wallet payment that ends with an unknown outcome, or in a crash, still counts, because no record proves that
+ *   nothing was sent. Rejecting its repeat on the device does not release the amount.
+ * - Each check uses the key's current settings, but a transaction that was already submitted can still land.
  */
 export class PayoutGuard {
   readonly #options: Options;

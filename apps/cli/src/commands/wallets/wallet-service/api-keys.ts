@@ -20,6 +20,15 @@ interface Key {
   readonly revoked_at?: number;
 }
 
+const RESTRICTED_KEY_HELP = `
+A key with --daily-limit, --max-fee, --approval-above or --allow is restricted. Daily limits apply per UTC day, and include fees.
+With --daily-limit, the key can spend nothing in other tokens. With --approval-above, every payment in another token needs
+approval. Without --max-fee, a restricted key pays at most ten times the network's minimum fee.
+
+A restricted key cannot export spend keys or gift codes, remove accounts, create or change API keys, manage monitors, build
+swaps, supply or discard key images, send change to an untracked subaddress, or submit transactions that were built elsewhere.
+`;
+
 /** Adds the commands that manage the API keys of a running service. */
 export function addWalletServiceKeyCommands(service: Command, terminal: Terminal): void {
   const add = (name: string, description: string) => addServiceCall(service, name, description, "manage");
@@ -63,6 +72,7 @@ export function addWalletServiceKeyCommands(service: Command, terminal: Terminal
       valueOfToken,
     )
     .option("--allow <address...>", "addresses that the key may pay (default: any)", collectList())
+    .addHelpText("after", RESTRICTED_KEY_HELP)
     .action(async (name: string, options: NewKeyOptions) => {
       const { secret } = await callService<{ readonly secret: string }>(options, "POST keys", {
         name,

@@ -35,6 +35,26 @@ const MAX_POOL_OUTPUTS = 1_000n;
 
 const MOBILECOIND_URI = "insecure-mobilecoind://127.0.0.1:4444/";
 
+const SERVICE_HELP = `
+The service needs an API key, unless you pass --ledger-only or --no-api-key. MC_API_KEY sets the key that has all scopes.
+For restricted keys, see: mobilecoin wallet-service new-key --help
+
+The network is the first of these that is set: --network, MC_NETWORK (unless it names a consensus node's peer file),
+a --chain-id of main, test or local, or a --peer in the domain of a public network's nodes.
+
+If one of mobilecoind's default ports is in use, the service runs without that API until it restarts. It stops instead if
+you specified the port, or if the wallet has monitors, whose clients would reach another wallet.
+
+--merge and --output-pool skip accounts that require a spend subaddress. The pool also skips view-only accounts. It pays its
+splits to the main address, so it moves funds out of other subaddresses, unless a monitor covers them.
+To merge once without --merge, pay the account itself, and name its 16 largest outputs in input_txo_ids.
+
+full-service's options and variables work here, except for --validator. Unlike in full-service, --wallet-db is a directory,
+--ledger-db is optional, --poll-interval defaults to 1 instead of 5, and .env is not loaded. To convert its ledger, pass that
+as --ledger-db-bootstrap. An empty MC_PASSWORD runs without a passphrase. If both MC_PASSWORD and MC_CHANGED_PASSWORD have
+a value, the passphrase is changed at startup, and both may stay set.
+`;
+
 const networkOf = (parsed: WalletServiceOptions) =>
   parsed.network ?? networkInEnvironment() ?? impliedNetwork(parsed);
 const lacksNetwork = (parsed: WalletServiceOptions) =>
@@ -91,7 +111,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     )
     .option(
       "--standby",
-      "wait until no other service uses the wallet directory or database, then start",
+      "wait until no other service uses the wallet directory or database, then start; a directory can be shared only on one machine",
       false,
     )
     .option(
@@ -116,7 +136,10 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       "--ledger-db-bootstrap <folder>",
       "if the ledger is empty, initialize it with a copy of the ledger at this path",
     )
-    .option("--sync-ledger", "sync a local ledger from the network's published archives")
+    .option(
+      "--sync-ledger",
+      "sync a local ledger from the network's published archives, by default in the wallet directory",
+    )
     .option(
       "--verify-blocks",
       "scan blocks that a quorum of nodes confirms, without storing them, even with --tx-source-url (default: on without a ledger)",
@@ -166,13 +189,19 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     .option("--checkout-host <host>", "address on which --checkout-port listens", "127.0.0.1")
     .option(
       "--checkout-url <url>",
-      "public base URL of the checkout pages (default: the address of --checkout-port)",
+      "public base URL of the checkout pages, such as https://shop.example/pay, whose path the reverse proxy must remove (default: the address of --checkout-port)",
     )
     .option("--checkout-name <name>", "shop name at the top of the checkout pages")
-    .option("--checkout-wallet-url <url>", "web wallet that the checkout pages link to")
+    .option(
+      "--checkout-wallet-url <url>",
+      "web wallet that the checkout pages link to, which must use the same network",
+    )
     .addOption(allowedHostOption())
     .addOption(allowedOriginOption())
-    .option("--deposits-webhook-url <url>", "URL to notify when accounts receive funds")
+    .option(
+      "--deposits-webhook-url <url>",
+      "URL to notify when accounts receive funds, in full-service's format; failed messages are retried",
+    )
     .addOption(
       new Option("--t3-uri <uri>", "report received payments to this T3 server")
         .env("T3_URI")
@@ -224,13 +253,10 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
     .addOption(logOption())
     .addHelpText(
       "after",
-      `${examples(
+      examples(
         "mobilecoin wallet-service --network testnet --sync-ledger",
         "mobilecoin wallet-service --network local --ledger-db devnet-data/nodes/node0/ledger",
-      )}
-The service needs an API key, unless you pass --ledger-only or --no-api-key. MC_API_KEY sets the key that has all scopes.
-For restricted keys, see: mobilecoin wallet-service new-key --help
-`,
+      ) + SERVICE_HELP,
     )
     .action(async (parsed: WalletServiceOptions) => {
       const { conflictOf, runWalletService, warnAboutEnvFile } = await import("./run-service.ts");

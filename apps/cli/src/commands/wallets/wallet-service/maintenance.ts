@@ -10,6 +10,12 @@ interface PassphraseOptions extends StoreOptions {
   readonly newPassphraseFile?: string;
 }
 
+const LIFETIME_HELP = `
+Pass --transaction-lifetime if a client first used a later tombstone_block, or first built an unsigned transaction (10000
+blocks), after the backup. The network's limit is 20160. A value above 0 is stored, so later restores do not need it again.
+Pass 0 only if the service was stopped before the backup, never started again, and was not in doubt after an earlier restore.
+`;
+
 const SECOND_SERVICE_HELP = `
 To test a backup while the original runs, start the restored service with --offline.
 Otherwise, it sends events to the original's webhooks, and spends outputs that the original also uses.
@@ -36,7 +42,7 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
   add("restore", "restore a backup into a directory or database that has no wallet")
     .argument("<file>", "backup file to restore")
     .addOption(createLifetimeOption())
-    .addHelpText("after", SECOND_SERVICE_HELP)
+    .addHelpText("after", SECOND_SERVICE_HELP + LIFETIME_HELP)
     .action(async (file: string, restore: RestoreOptions, command: Command) => {
       const { restoreWalletService } = await import("@mobilecoin-ts/wallet-service");
       const options = command.optsWithGlobals<StoreOptions>();
@@ -48,7 +54,10 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
     "mark a copied directory or a restored database as outdated, before a service starts on it",
   )
     .addOption(createLifetimeOption())
-    .addHelpText("after", SECOND_SERVICE_HELP)
+    .addHelpText(
+      "after",
+      `${SECOND_SERVICE_HELP}${LIFETIME_HELP}To replace the lifetime of an earlier restore, run this command with the option, and restart the service.\n`,
+    )
     .action(async (restore: RestoreOptions, command: Command) => {
       const { markWalletServiceRestored } = await import("@mobilecoin-ts/wallet-service");
       const options = command.optsWithGlobals<StoreOptions>();
@@ -63,6 +72,16 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
     .option(
       "--new-passphrase-file <file>",
       "read the new passphrase from this file (default: $MC_CHANGED_PASSWORD, or prompt)",
+    )
+    .addHelpText(
+      "after",
+      `
+Afterwards, update the passphrase on every machine, and restart the standbys. With PostgreSQL, a standby exits as soon as its
+passphrase is outdated. Also restart the active service unless it uses --passphrase-file, because it reopens the store after an outage.
+
+A passphrase's BOM, surrounding blank lines and carriage returns are ignored, but spaces on its line are part of it. A store that
+was encrypted with such characters still opens. To remove them, pass its file as both the current and the new passphrase.
+`,
     )
     .action(async (_options: unknown, command: Command) => {
       const { changeWalletServicePassphrase } = await import("@mobilecoin-ts/wallet-service");
@@ -105,13 +124,30 @@ An account assigns no address sequentially until you call set_next_subaddress_in
     .command("preview")
     .description("run the checks of --take-over and show what it would migrate, without changing anything")
     .argument("<path>", "full-service's database file, or mobilecoind's database directory")
+    .addHelpText(
+      "after",
+      `
+Set MC_TAKE_OVER_PASSWORD to full-service's MC_PASSWORD, or to mobilecoind's UnlockDb password in hex.
+The path may be a symbolic link. full-service 2 and mobilecoind up to 8.0 are supported.
+
+From full-service, the migration copies accounts with their ids and recovery phrases, view-only accounts with their key images,
+addresses with their comments, gift codes, and signed transactions with their logs. Pending payments are resubmitted if necessary.
+From mobilecoind, it copies monitors with their ids and accounts, and the record of which outputs it tried to spend.
+
+Repeating --take-over is harmless: an interrupted migration resumes, nothing is imported twice, and removed items stay removed.
+To get a removed account's history back, import its keys, and start with --take-over again.
+
+The preview does not know the service's options. A service without a ledger rejects accounts that Fog cannot serve.
+If that happens, start it with a ledger, and the migration resumes.
+`,
+    )
     .action((path: string) => previewMigration(path, terminal));
 }
 
 function createLifetimeOption(): Option {
   return new Option(
     "--transaction-lifetime <blocks>",
-    "longest lifetime of a transaction that the store lacks; failed payments appear as pending for this many blocks (default: the longest that the store has built, at least 50; 20160 for a store from release 0.4)",
+    "longest lifetime of a transaction that the store lacks; failed payments appear as pending for this many blocks (default: the longest that the store has built, at least 50, or 20160 if the store has no complete record)",
   ).argParser((text) => {
     if (!/^\d+$/.test(text)) throw new InvalidArgumentError("expected a number of blocks");
     return BigInt(text);

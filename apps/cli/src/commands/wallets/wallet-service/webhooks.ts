@@ -99,6 +99,16 @@ export function addWebhookCommands(service: Command, terminal: Terminal): void {
       "how long the old secret also signs messages (default: one day)",
       parseWholeNumber(0, 2 ** 32 - 1),
     )
+    .addHelpText(
+      "after",
+      `
+Give the new secret to the receiver before the overlap ends. A leaked secret is dangerous until the receiver stops accepting it.
+If deliveries were failing, run resume-webhook to retry immediately.
+
+Up to three old secrets can overlap, so you can rotate again if you lose the response. A rotation never extends an overlap.
+A restored service uses the secrets in its backup, so take a new backup after a rotation.
+`,
+    )
     .action(async (id: string, options: RunningServiceOptions & { readonly overlap?: number }) => {
       const response = await callService(options, "POST webhooks/rotate", {
         id,

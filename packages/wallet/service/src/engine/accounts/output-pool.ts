@@ -35,6 +35,9 @@ interface PoolOptions {
  * Splits an account's outputs in advance. A payment reserves a whole output until its change returns, so an account with
  * one output could otherwise make only one payment per block. The splits depend only on the outputs, the open payments
  * and the configuration, so a restart does not change them.
+ *
+ * The pool refills once a quarter of it is used up. A split is a logged payment to the account's main address, costs one
+ * fee per 15 new outputs, and counts against no API key. `planSplits` keeps splits and merges from alternating.
  */
 export class OutputPool {
   readonly #options: PoolOptions;

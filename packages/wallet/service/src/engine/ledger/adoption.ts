@@ -1,6 +1,9 @@
 /**
  * A store that ran without verified blocks may contain deposits and outcomes that Fog invented. They are compared with
  * their blocks before any account is opened. Opening an account records its source, so an interrupted check starts again.
+ *
+ * Each account is then scanned again, so the feeds report what Fog had hidden. Both steps are repeated after any run over Fog
+ * or with a ledger. The comparison does not detect real change that was listed as a deposit because Fog withheld a spend.
  */
 import { Readable } from "node:stream";
 import { equalBytes } from "@mobilecoin-ts/crypto";

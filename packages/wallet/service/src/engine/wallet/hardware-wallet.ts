@@ -1,3 +1,12 @@
+/**
+ * The service uses the device only during an API call, so it never prompts in the background. A transaction that expires
+ * between an account's calls fails, and repeating its call signs a replacement.
+ *
+ * If the minimum fee rises, nodes may drop an accepted transaction. Its payment stays pending and reserves its inputs until it
+ * expires, and repeating its call returns the log without a prompt. A replacement is signed only while another call of the
+ * account is in progress, such as a payment that waits for this one's change. If the user rejects it, the device does not prompt
+ * again unless the earlier call is repeated while the later one waits.
+ */
 import { type PublicAddress, ViewAccountKey } from "@mobilecoin-ts/account";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { FogOfAddresses, SignerCallOptions, TransactionSigner } from "@mobilecoin-ts/sdk";

@@ -1,3 +1,14 @@
+/**
+ * After a restore, a failed payment is in doubt until the horizon: the block count at which every transaction of the lost
+ * service has expired. The wait is the longest lifetime that the store has recorded, unless the operator specifies one.
+ * Without such a value, a second restore never shortens the wait of the first.
+ *
+ * A lagging node or archive must not shorten the wait, so a block counts only if it is known to follow the restore. A block
+ * with a timestamp counts if it was signed after the wait started, which trusts the clock and the timestamp. A block without
+ * one counts if it is above the height that a quorum first reported to the restored service. That quorum is the ledger
+ * sync's, or else half of the consensus nodes. With neither timestamps nor a quorum, the wait is the network's longest
+ * lifetime of 20,160 blocks, unless the operator specified 0.
+ */
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Store } from "@mobilecoin-ts/sdk";
 import { type BlockCount, MAX_TOMBSTONE_BLOCKS } from "@mobilecoin-ts/transaction";

@@ -10,7 +10,10 @@ import { type Connection, compile, type Query, type Row, run, stream, type Write
 import { migrate } from "./schema.ts";
 import { FENCE_OLDER_RELEASES, type WalletDatabase } from "./wallet-database.ts";
 
-/** The connection of the service that holds a database's lease. */
+/**
+ * The connection of the service that holds a database's lease. If PostgreSQL rejects a write, the service gives up the lease.
+ * A rejected read, such as one that exceeds `statement_timeout`, or an invalid value fails only its own call.
+ */
 export class LeasedConnection implements Connection {
   readonly dialect = "postgres";
   readonly #lease: Lease;

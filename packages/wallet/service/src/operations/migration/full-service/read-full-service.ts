@@ -69,7 +69,7 @@ function prepareCopy(database: SourceDatabase): void {
     throw new WalletServiceError(
       "SourceUnsupported",
       columns.includes("account_id_hex")
-        ? "this database was written by full-service 1: start full-service 2 once on a copy of it to upgrade it"
+        ? "this database was written by full-service 1: start full-service 2 once on a copy of it to upgrade it, which deletes its view-only accounts"
         : "this file is not a full-service database",
     );
   }
