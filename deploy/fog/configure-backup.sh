@@ -1,13 +1,13 @@
 #!/bin/sh
 # Configures pgBackRest to archive a Debian PostgreSQL cluster in /mnt/fog-backup. Run it as postgres, and then restart
-# the cluster. Every file that a restore needs is on that mount. See docs/operators/fog-recovery.md#archive-continuously.
+# the cluster. Every file that a restore needs is on that mount. See deploy/fog/archive.md#archive-continuously.
 set -eu
 command -v pgbackrest >/dev/null || {
   echo "pgbackrest is not installed: run apt-get install pgbackrest as root" >&2
   exit 1
 }
 
-# ARCHIVE_WRITER replaces pgbackrest in each command that writes to the archive. The guide quotes the remaining commands.
+# ARCHIVE_WRITER replaces pgbackrest in each command that writes to the archive. archive.md quotes the remaining commands.
 show() { psql --no-psqlrc --no-align --tuples-only --command "SHOW $1"; }
 pgbackrest=$(command -v pgbackrest)
 writer=${ARCHIVE_WRITER:-$pgbackrest}

@@ -1,10 +1,21 @@
 #!/bin/sh
 # Ensures that only one machine runs Fog's database and writes to its archive. install-primary.sh installs it as fog-primary.
-# See "One primary" in docs/operators/fog-recovery.md.
+# See "One primary" in docs/operators/fog-built-in-database.md.
 #
 # A record is the line "DOMAIN GENERATION ADDRESS ID", and a higher generation supersedes all lower ones. The database's
 # machine stores its own record in `claim` and on the backup storage, and each machine stores the newest that it has read in
 # `seen`. The random ID distinguishes a machine from a replacement with the same address.
+#
+# A restore replaces the record before it reads the archive. Every start through systemd or pg_ctlcluster checks it, and so does
+# every WAL push and full backup. Each machine also reads it every five seconds, and reports what it knows on port 8432.
+#
+# If either the storage or the other machine has a newer record, the database is stopped, and can neither start nor write to the
+# archive. If the stored record is missing, outdated or unreachable for five seconds, a running database continues. Its writes to
+# the archive then fail, which raises an alert, and PostgreSQL keeps the WAL. A start needs the other machine to confirm that it
+# runs no database and knows of no newer one, and is otherwise repeated once that machine or the storage confirms it.
+#
+# The record cannot stop a machine that reaches neither the storage nor the other machine, or a WAL push that has passed its
+# check. Nor can it stop two lost machines that return together without the storage, because they confirm each other.
 set -eu
 state=/etc/mobilecoin/primary
 storage=/mnt/fog-backup
@@ -15,7 +26,7 @@ postponed=/run/postgresql/fog-start-postponed
 . $state/settings
 
 fail() {
-  echo "fog-primary: $1 See \"One primary\" in docs/operators/fog-recovery.md." >&2
+  echo "fog-primary: $1 See \"One primary\" in docs/operators/fog-built-in-database.md." >&2
   exit 1
 }
 read_state() { [ ! -f "$state/$1" ] || cat "$state/$1"; }

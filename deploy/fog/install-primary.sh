@@ -1,6 +1,6 @@
 #!/bin/sh
 # Installs fog-primary and its services on one of two Fog machines. Run it as root on both, and then run fog-primary claim
-# on the database's machine. OTHER is the other machine's private address. See "One primary" in docs/operators/fog-recovery.md.
+# on the database's machine. OTHER is the other machine's private address. See "One primary" in docs/operators/fog-built-in-database.md.
 set -eu
 umask 022
 : "${DOMAIN:?}" "${ADDRESS:?}" "${OTHER:?}"

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Turns on continuous backups of Debian 12's default PostgreSQL cluster, restarts it if necessary, and creates a full backup.
-# Run it as root, and again if the storage has been emptied. See docs/operators/fog-recovery.md#archive-continuously.
+# Run it as root, and again if the storage has been emptied. See deploy/fog/archive.md#archive-continuously.
 set -eu
 scripts=$(dirname "$0")
 primary=/usr/local/sbin/fog-primary

@@ -9,7 +9,7 @@ const RENEWAL = [
   "",
   "| `kind` | Configured with | Renewal |",
   "|---|---|---|",
-  "| `report_chain` | `--signing-chain` | [Replace the files](../operators/fog-maintenance.md#create-report-certificates). |",
+  "| `report_chain` | `--signing-chain` | [Replace the files](../operators/fog-certificates.md#create-report-certificates). |",
   "| `tls_server` | `tls-chain` in a listen URI, `--tls-chain` | [Replace the files](../operators/tls.md). |",
   "| `tls_client`, `ca` | PostgreSQL's `sslcert` and `sslrootcert` | Replace the files. New connections use them. |",
   "| `ca` | `ca-bundle` in a URI, `--pccs-ca`, `NODE_EXTRA_CA_CERTS` | Replace the file, and restart the server. |",

@@ -67,8 +67,8 @@ export const fogAlerts: AlertGroup = {
     {
       ...declareAlert("NoIngestServerIsActive"),
       fogHostTodo:
-        "A host with the key normally takes over within 30 seconds. Start any stopped host. If all key holders are lost, [recover from the loss of every host](../operators/fog-recovery.md#recover-from-the-loss-of-every-host).",
-      todo: "If `NoIngressKeyIsPublished` is firing, resolve it. Otherwise, [fail over](../operators/fog-recovery.md#fail-over-an-ingest-server). With `--automatic-failover`, the backup is backing off or has an [obstacle](#noingestbackup). If it lacks the key, restart the server that was active, with its state file.",
+        "A host with the key normally takes over within 30 seconds. Start any stopped host. If all key holders are lost, [recover from the loss of every host](../operators/fog-replace-host.md#recover-from-the-loss-of-every-host).",
+      todo: "If `NoIngressKeyIsPublished` is firing, resolve it. Otherwise, [fail over](../operators/fog-server-recovery.md#fail-over-an-ingest-server). With `--automatic-failover`, the backup is backing off or has an [obstacle](#noingestbackup). If it lacks the key, restart the server that was active, with its state file.",
       example: { [ingest("mode_is_active", ',instance="a"')]: "0x30" },
     },
     {
@@ -98,7 +98,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "critical",
       summary: "No ingest server holds the published ingress key {{ $labels.ingress_key }}",
-      todo: `Users see no new payments. Stop any rollout, and keep all state files and host directories. Start a server that held the key, with its previous release and on the same machine. If that is impossible, [recover from the loss of every host](../operators/fog-recovery.md#recover-from-the-loss-of-every-host) or, with separate servers, [from the lost key](../operators/fog-recovery.md#recover-from-a-lost-key). ${UNCOUNTED_HOLDERS}`,
+      todo: `Users see no new payments. Stop any rollout, and keep all state files and host directories. Start a server that held the key, with its previous release and on the same machine. If that is impossible, [recover from the loss of every host](../operators/fog-replace-host.md#recover-from-the-loss-of-every-host) or, with separate servers, [from the lost key](../operators/fog-server-recovery.md#recover-from-a-lost-key). ${UNCOUNTED_HOLDERS}`,
       example: {
         'fog_ingest_key_held{instance="a",ingress_key="01"}': "0x30",
         'fog_ingest_key_held{instance="a",ingress_key="02"}': "1x30",
@@ -108,7 +108,7 @@ export const fogAlerts: AlertGroup = {
       ...declareAlert("NoIngestBackup"),
       details: TAKEOVER_REASONS,
       fogHostTodo:
-        "First make sure that your public URL leads to a surviving host, and do not restart the host that is scanning. Start the missing host. If its machine is lost, [add a machine with the playbook](../operators/fog-recovery.md#add-a-machine) or, if you installed it by hand, [replace the host](../operators/fog-recovery.md#replace-one-host). A single host always raises this alert, so [add a second](../operators/fog-quick-start.md#add-a-second-host).",
+        "First make sure that your public URL leads to a surviving host, and do not restart the host that is scanning. Start the missing host. If its machine is lost, [add a machine with the playbook](../operators/fog-recovery.md#add-a-machine) or, if you installed it by hand, [replace the host](../operators/fog-replace-host.md#replace-one-host). A single host always raises this alert, so [add a second](../operators/fog-quick-start.md#add-a-second-host).",
       todo: `Do not restart or update a key's only holder, because the key could be lost. The summary lists each responding server's reason. If it lists only the \`active\` one, start the server that is down, or [add a backup](../operators/deployment-fog.md#add-a-backup) immediately.\n\n${OBSTACLE_TABLE}\n\n${UNCOUNTED_HOLDERS} A backup that lacks \`${TAKEOVER_METRIC}\` counts if it holds the key.`,
       example: {
         [ingest("mode_is_idle", ',instance="b"')]: "1x30",
@@ -141,8 +141,8 @@ export const fogAlerts: AlertGroup = {
       severity: "critical",
       summary: "{{ $labels.instance }} cannot use the recovery database",
       fogHostTodo:
-        "Your users see no new payments, and can send or receive them only until [the last report](../operators/fog.md#reports-without-the-database) expires. [Check the database](../operators/fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](../operators/fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](../operators/fog-recovery.md#promote-a-standby) or restore a backup, [from the archive](../operators/fog-recovery.md#restore-from-the-archive) or [without one](../operators/fog-recovery.md#restore-without-an-archive).",
-      todo: "The log has the [reason](../operators/postgresql.md#troubleshooting). Start PostgreSQL, or [promote a standby](../operators/fog-recovery.md#promote-a-standby). Only if every copy is permanently lost, restore a backup, [from the archive](../operators/fog-recovery.md#restore-from-the-archive) or [without one](../operators/fog-recovery.md#restore-without-an-archive). Your users cannot be paid until the servers reconnect, which is automatic.",
+        "Your users see no new payments, and can send or receive them only until [the last report](../operators/fog.md#reports-without-the-database) expires. [Check the database](../operators/fog-recovery.md#check-the-database). If its machine is lost and you used the playbook, [continue on the second machine](../operators/fog-recovery.md#continue-on-the-second-machine). If you installed it by hand and it is permanently lost, [promote a standby](../operators/fog-restore-database.md#promote-a-standby) or restore a backup, [from the archive](../operators/fog-restore-database.md#restore-from-the-archive) or [without one](../operators/fog-restore-database.md#restore-without-an-archive).",
+      todo: "The log has the [reason](../operators/postgresql.md#troubleshooting). Start PostgreSQL, or [promote a standby](../operators/fog-restore-database.md#promote-a-standby). Only if every copy is permanently lost, restore a backup, [from the archive](../operators/fog-restore-database.md#restore-from-the-archive) or [without one](../operators/fog-restore-database.md#restore-without-an-archive). Your users cannot be paid until the servers reconnect, which is automatic.",
       example: { 'fog_recovery_db_reachable{instance="a"}': "0x30" },
     },
     {
@@ -189,12 +189,12 @@ export const fogAlerts: AlertGroup = {
       lasting: "1m",
       severity: "warning",
       summary: "The recovery database lost blocks that {{ $labels.instance }} had stored",
-      todo: "After a restore or a failover, [resume Fog](../operators/fog-recovery.md#resume-fog), or [check the separate servers](../operators/fog-recovery.md#check-the-keys-of-separate-servers). Otherwise, check that `DATABASE_URL` leads to a single primary.",
+      todo: "After a restore or a failover, [resume Fog](../operators/fog-recovery.md#resume-fog), or [check the separate servers](../operators/fog-server-recovery.md#check-the-keys-of-separate-servers). Otherwise, check that `DATABASE_URL` leads to a single primary.",
       example: { 'fog_ingest{op="blocks_lost_count",instance="a"}': "0x5 2x30" },
     },
     {
       ...declareAlert("RecoveryDatabaseArchivingFails"),
-      todo: "Fog still works, and neither `/health` nor failover is affected, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](../operators/fog-recovery.md#archive-continuously) responds, and is mounted, writable and not full. If you used the playbook, and the storage was emptied or restored from an older copy, [run the playbook](../operators/fog-recovery.md#if-the-storage-is-empty-or-the-record-is-missing). If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success. `fog status` reports the problem without the alert's delay.",
+      todo: "Fog still works, and neither `/health` nor failover is affected, but a restore would lack the newest data, and unarchived WAL accumulates until the database's disk is full. Read the archive command's error in PostgreSQL's log, and check that the [backup storage](../operators/fog-backup.md#with-the-playbook) responds, and is mounted, writable and not full. If you used the playbook, and the storage was emptied or restored from an older copy, [run the playbook](../operators/fog-built-in-database.md#if-the-storage-is-empty-or-the-record-is-missing). If the log has no error, the command hangs, as it does on an NFS mount whose server is unreachable. Archiving counts as hanging once a complete WAL segment has waited for a minute, which is detected only on a primary. PostgreSQL retries every minute, and the alert clears with the first success. `fog status` reports the problem without the alert's delay.",
       example: {
         'fog_recovery_db_archiving_failing{instance="a",part="ingest"}': "1x30",
         'fog_recovery_db_archiving_failing{instance="a",part="view"}': "1x30",
@@ -242,7 +242,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("LastBlockRangeEndsSoon"),
-      todo: `[Add a store](../operators/deployment-fog.md#shard-by-block-range) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
+      todo: `[Add a store](../operators/fog-scaling.md#shard-by-block-range) for the next block range, and list it in \`--shard-uris\` on every router. With the Helm chart, extend \`fog.shards\`. The alert fires when no more than ${RANGE_RESERVE.blocks} blocks, and no more than ${RANGE_RESERVE.share * 100}% of the range's end, remain.`,
       example: {
         'chain_source_blocks{instance="r",role="fog-view-router"}': "380x30",
         'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
@@ -250,7 +250,7 @@ export const fogAlerts: AlertGroup = {
     },
     {
       ...declareAlert("LastBlockRangeHasEnded"),
-      todo: "No store of this router covers the latest blocks. [Add a store](../operators/deployment-fog.md#shard-by-block-range) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
+      todo: "No store of this router covers the latest blocks. [Add a store](../operators/fog-scaling.md#shard-by-block-range) whose range starts at the end of the last one, and list it in `--shard-uris` on every router. No data is lost, and wallets catch up once the store has loaded.",
       example: {
         'chain_source_blocks{instance="r",role="fog-view-router"}': "401x30",
         'chain_range_end_blocks{instance="r",role="fog-view-router"}': "400x30",
@@ -262,7 +262,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "5m",
       severity: "warning",
       summary: "{{ $labels.instance }} has had records queued for its enclave for ten minutes",
-      todo: "This is normal at startup. If it persists, check the CPU load, and [add shards](../operators/deployment-fog.md#shard-by-block-range), which requires the [separate servers](../operators/deployment-fog.md#move-from-fog-run).",
+      todo: "This is normal at startup. If it persists, check the CPU load, and [add shards](../operators/fog-scaling.md#shard-by-block-range), which requires the [separate servers](../operators/deployment-fog.md#move-from-fog-run).",
       example: { [view("db_fetcher_num_queued_records", ',instance="v"')]: "500x40" },
     },
     {
@@ -280,7 +280,7 @@ export const fogAlerts: AlertGroup = {
       details: "{{ if $labels.map }} for outputs (--oblivious-outputs){{ end }}",
       fogHostTodo:
         "Upgrade the host, so that its maps [grow automatically](../operators/fog-sizing.md#memory).",
-      todo: 'A full store stops loading blocks. Start a replacement with a larger `--omap-capacity` and enough memory, or [add a shard](../operators/deployment-fog.md#shard-by-block-range). If the label is `map="outputs"`, [raise `--oblivious-outputs`](../operators/deployment-fog.md#grow-the-output-map) instead, because that map holds the whole ledger. A store that has loaded its entire range does not raise this alert.',
+      todo: 'A full store stops loading blocks. Start a replacement with a larger `--omap-capacity` and enough memory, or [add a shard](../operators/fog-scaling.md#shard-by-block-range). If the label is `map="outputs"`, [raise `--oblivious-outputs`](../operators/fog-scaling.md#grow-the-output-map) instead, because that map holds the whole ledger. A store that has loaded its entire range does not raise this alert.',
       example: {
         [view("map_entries", ',instance="v"')]: "900x30",
         [view("map_capacity", ',instance="v"')]: "1000x30",
@@ -333,7 +333,7 @@ export const fogAlerts: AlertGroup = {
       details:
         "{{ if $labels.map }}, because its output map accepts no more outputs (--oblivious-outputs){{ end }}",
       fogHostTodo: "This host's wallets cannot sync. Follow [`FogHostCannotGrow`](#foghostcannotgrow).",
-      todo: 'The `Failed adding` log message shows whether the map is full or a record was invalid. Without a ready replica, users see no payments from the start of a view store\'s range, and a key image store fails every sync. Restart it with a larger `--omap-capacity`, or [split its range](../operators/deployment-fog.md#shard-by-block-range). If the label is `map="outputs"`, wallets can neither sync nor pay, and replicas fill up at the same block, so [raise `--oblivious-outputs`](../operators/deployment-fog.md#grow-the-output-map).',
+      todo: 'The `Failed adding` log message shows whether the map is full or a record was invalid. Without a ready replica, users see no payments from the start of a view store\'s range, and a key image store fails every sync. Restart it with a larger `--omap-capacity`, or [split its range](../operators/fog-scaling.md#shard-by-block-range). If the label is `map="outputs"`, wallets can neither sync nor pay, and replicas fill up at the same block, so [raise `--oblivious-outputs`](../operators/fog-scaling.md#grow-the-output-map).',
       example: {
         [view("loading_has_stopped", ',instance="v"')]: "1x30",
         [fogLedger("loading_has_stopped")]: "0x30",
@@ -379,5 +379,5 @@ export const BACKUP_ALERT: Omit<Alert, "when" | "example"> = {
   lasting: "0m",
   severity: "warning",
   summary: "The database's weekly backup or its hourly archive check has failed",
-  todo: "Check that the backup storage is mounted and not full, and [run the job manually](../operators/fog-recovery.md#archive-continuously) to see the error. The alert stays active until that job succeeds, and can take about an hour to clear after a manual run.",
+  todo: "Check that the backup storage is mounted and not full, and [run the job manually](../operators/fog-backup.md#with-the-playbook) to see the error. The alert stays active until that job succeeds, and can take about an hour to clear after a manual run.",
 };

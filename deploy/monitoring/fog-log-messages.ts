@@ -40,7 +40,7 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["Could not read state file; moving it to .bak"],
         remedy:
-          "Restart the server. Then [copy a peer's key](../operators/deployment-fog.md#add-a-backup) to it, or [recover from the lost key](../operators/fog-recovery.md#recover-from-a-lost-key).",
+          "Restart the server. Then [copy a peer's key](../operators/deployment-fog.md#add-a-backup) to it, or [recover from the lost key](../operators/fog-server-recovery.md#recover-from-a-lost-key).",
       },
       {
         messages: ["Retry to restore state on connection error"],
@@ -74,7 +74,7 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["Failed ingesting a block, will retry"],
         remedy:
-          "The enclave or the block source failed. If it persists, [fail over](../operators/fog-recovery.md#fail-over-an-ingest-server).",
+          "The enclave or the block source failed. If it persists, [fail over](../operators/fog-server-recovery.md#fail-over-an-ingest-server).",
       },
       {
         messages: ["the ingest invocation is no longer valid; rotating the egress key"],
@@ -161,7 +161,7 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["Gaps in the data? A scanned block is missing"],
         remedy:
-          "The database has a gap, which an [ingest server that cannot rescan](../upgrading.md#separate-fog-servers) can leave after a database failover. At startup, the store waits a minute for the block, and then serves the blocks before it. Back up the database, and delete the key's rows after the gap from `ingested_blocks`. Then activate a backup server with that key, which scans again from the gap, or [report the key lost](../operators/fog-recovery.md#recover-from-a-lost-key), even if you have done so before.",
+          "The database has a gap, which an [ingest server that cannot rescan](../upgrading.md#separate-fog-servers) can leave after a database failover. At startup, the store waits a minute for the block, and then serves the blocks before it. Back up the database, and delete the key's rows after the gap from `ingested_blocks`. Then activate a backup server with that key, which scans again from the gap, or [report the key lost](../operators/fog-server-recovery.md#recover-from-a-lost-key), even if you have done so before.",
       },
       {
         messages: ["the recovery database contains inconsistent data"],
@@ -175,7 +175,7 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["We seem to be stuck at highest_processed_block_count = …"],
         remedy:
-          "**No user sees newer payments.** Activate the server that holds the key, or [report the key lost](../operators/fog-recovery.md#recover-from-a-lost-key).",
+          "**No user sees newer payments.** Activate the server that holds the key, or [report the key lost](../operators/fog-server-recovery.md#recover-from-a-lost-key).",
       },
       {
         messages: [
@@ -207,7 +207,7 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
           "a store failed to process a query",
         ],
         remedy:
-          "The router [prefers replicas](../operators/deployment-fog.md#serve-more-queries). Check the store's log and CPU load, and restart it if it has hung.",
+          "The router [prefers replicas](../operators/fog-scaling.md#serve-more-queries). Check the store's log and CPU load, and restart it if it has hung.",
       },
       {
         messages: ["cannot sign a block's contents, so wallets will query for it"],
@@ -222,7 +222,7 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["wallets built on the reference implementation will reject the certificate chain"],
         remedy:
-          "The usual cause is an X.509 version 1 certificate. **Those wallets cannot pay your users** until you [create a new chain](../operators/fog-maintenance.md#create-report-certificates).",
+          "The usual cause is an X.509 version 1 certificate. **Those wallets cannot pay your users** until you [create a new chain](../operators/fog-certificates.md#create-report-certificates).",
       },
       {
         messages: ["reload failed; kept the … that is in use"],
@@ -232,7 +232,7 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["the report certificate chain has expired, so senders reject the reports"],
         remedy:
-          "The server reports `NOT_SERVING`, and **your users can neither send nor receive payments** until you renew the certificate of the [host](../operators/fog-maintenance.md#renew-the-report-certificate) or the [separate server](../operators/fog-maintenance.md#renew-a-separate-servers-certificate).",
+          "The server reports `NOT_SERVING`, and **your users can neither send nor receive payments** until you renew the certificate of the [host](../operators/fog-maintenance.md#renew-the-report-certificate) or the [separate server](../operators/fog-certificates.md#renew-a-separate-servers-certificate).",
       },
     ],
   },
@@ -257,11 +257,11 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["Could not find a node that has the inactive outstanding key"],
         remedy:
-          "The key will be reported as lost. [Investigate the loss](../operators/fog-recovery.md#recover-from-a-lost-key).",
+          "The key will be reported as lost. [Investigate the loss](../operators/fog-server-recovery.md#recover-from-a-lost-key).",
       },
       {
         messages: ["Automatic failover failed"],
-        remedy: "[Fail over manually](../operators/fog-recovery.md#fail-over-an-ingest-server).",
+        remedy: "[Fail over manually](../operators/fog-server-recovery.md#fail-over-an-ingest-server).",
       },
     ],
   },

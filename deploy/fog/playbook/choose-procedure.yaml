@@ -88,7 +88,8 @@
       holds: "{{ others | selectattr('has_database') | list == [] }}"
       problem: >-
         The other machine has a database, and two copies would diverge and damage their archive. If that is Fog's database, an ordinary
-        run without fog_rebuild joins a blank machine to it. If both have one, follow "One primary" in docs/operators/fog-recovery.md.
+        run without fog_rebuild joins a blank machine to it. If both have one, follow "One primary" in
+        docs/operators/fog-built-in-database.md.
     - subject: creation
       holds: "{{ fog_procedure != 'create' or not (has_other_fog or not (is_blank or is_started)) }}"
       problem: >-
@@ -119,7 +120,7 @@
       holds: "{{ not fog_restores_database or fog_machine.has_archive }}"
       problem: >-
         This run needs the database's archive in {{ fog_backup_storage }}. Mount the storage that the lost machine used, or follow
-        "Continue without an archive" in docs/operators/fog-recovery.md.
+        "Continue without an archive" in docs/operators/fog-built-in-database.md.
     - subject: host's backup
       holds: "{{ fog_procedure != 'rebuild' or fog_machine.has_host or fog_machine.backed_up_enclaves != '' }}"
       problem: >-
@@ -142,7 +143,7 @@
         holds: "{{ needs_empty or fog_database.has_keys }}"
         problem: >-
           The database of fog_database_url has no Fog. Correct the URL. If its data is lost, follow "Restore without an archive" in
-          docs/operators/fog-recovery.md first.
+          docs/operators/fog-restore-database.md first.
       # The hosts restart one at a time, so they would write to two databases.
       - subject: same database
         holds: >-

@@ -14,7 +14,7 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
   test("satisfy the reference's rules for report chains", async () => {
     using directory = mkdtempDisposableSync(join(tmpdir(), "report-chain-"));
     const [chain, key] = [join(directory.path, "chain.pem"), join(directory.path, "report.key")];
-    const { steps } = readProcedure("fog-maintenance.md#create-report-certificates");
+    const { steps } = readProcedure("fog-certificates.md#create-report-certificates");
     const [root = "", leaf = ""] = steps.map(({ commands }) => commands);
     const check = () => doctor("fog-report-server", "--signing-chain", chain, "--signing-key", key);
 
@@ -30,7 +30,7 @@ describe.skipIf(!hasOpenSsl())("the manual's certificates", () => {
   });
 
   test.each([
-    ["fog-maintenance.md#create-report-certificates", "root.key"],
+    ["fog-certificates.md#create-report-certificates", "root.key"],
     ["tls.md", "ca.key"],
   ])("are never replaced by repeating %s, even if %s is offline", (link, offlineKey) => {
     using directory = mkdtempDisposableSync(join(tmpdir(), "certificates-"));

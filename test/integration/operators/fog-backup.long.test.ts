@@ -7,11 +7,14 @@ import { EXPIRY_WINDOW, FogSite, listUris, stop } from "./fog-site.ts";
 function readGuide({ directory }: DebianCluster) {
   const adapt = (commands: string) =>
     commands.replaceAll("/mnt/fog-backup", `${directory}/backup`).replace("'60s'", "'1s'");
-  const readSection = (anchor: string) =>
-    readProcedure(`fog-recovery.md#${anchor}`)
+  const readSection = (link: string) =>
+    readProcedure(link)
       .steps.map(({ commands }) => adapt(commands))
       .join("");
-  return { backUp: readSection("archive-continuously"), restore: readSection("restore-from-the-archive") };
+  return {
+    backUp: readSection("../../deploy/fog/archive.md#archive-continuously"),
+    restore: readSection("fog-restore-database.md#restore-from-the-archive"),
+  };
 }
 
 function query(cluster: DebianCluster, sql: string): Promise<string> {

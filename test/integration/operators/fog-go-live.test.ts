@@ -15,9 +15,7 @@ test("the steps of Go live are numbered through all of its sections", () => {
 test("the backup guide quotes the script that Go live runs", () => {
   const script = readFileSync(join(DEPLOY, "configure-backup.sh"), "utf8");
   const commands = script.slice(script.indexOf("show() {")).replaceAll(/^#.*\n/gm, "");
-  expect(readFileSync(new URL("fog-recovery.md", PAGE), "utf8").replaceAll(/^ {3}/gm, "")).toContain(
-    commands,
-  );
+  expect(readFileSync(join(DEPLOY, "archive.md"), "utf8").replaceAll(/^ {3}/gm, "")).toContain(commands);
 });
 
 test.runIf(process.platform === "linux")("the keys are deleted only after two drives have them", () => {

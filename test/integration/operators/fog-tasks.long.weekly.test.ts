@@ -49,7 +49,7 @@ test.skipIf(!hasPostgres())(
     const stop = (name: string) =>
       operator.run(`kill $(< ${name}.pid); tail --pid $(< ${name}.pid) -f /dev/null`);
     const lose = (name: string) =>
-      follow("fog-recovery.md#lose-a-fog-host", { PID: read(`${name}.pid`).trim(), PRACTICE_DIR: name });
+      follow("fog-drills.md#lose-a-fog-host", { PID: read(`${name}.pid`).trim(), PRACTICE_DIR: name });
     let balance = 12.5;
     const pay = () =>
       operator.run(`export MC_PASSWORD=practice
@@ -64,7 +64,7 @@ test.skipIf(!hasPostgres())(
 
     const chain = read("fog/certificates/report-chain.pem");
     await follow("fog-maintenance.md#check-a-host", host);
-    await follow("fog-maintenance.md#back-up-a-host", { ...host, BACKUP: "host.tar" });
+    await follow("fog-backup.md#back-up-a-host", { ...host, BACKUP: "host.tar" });
     await follow("fog-maintenance.md#renew-the-report-certificate", { ...host, ROOT_KEY: "root.key" });
     await expect.poll(() => read("fog2/certificates/report-chain.pem")).not.toBe(chain);
 
@@ -75,7 +75,7 @@ test.skipIf(!hasPostgres())(
       await expect
         .poll(() => registry.read(), { interval: 500 })
         .toContainEqual(expect.objectContaining({ address: PEER_ADDRESS, isRunning: false }));
-      return await follow(`fog-recovery.md#${anchor}`, {
+      return await follow(`fog-replace-host.md#${anchor}`, {
         ...host,
         DATABASE_URL,
         TOKEN_FILE: "token",
@@ -84,7 +84,7 @@ test.skipIf(!hasPostgres())(
     }
     await lose("fog");
     expect((await replaceHost("replace-one-host")).output).toMatch(/Failover would work +yes/);
-    await follow("fog-recovery.md#create-a-dump", { DATABASE_URL, DUMP: "fog.dump" });
+    await follow("fog-backup.md#create-a-dump", { DATABASE_URL, DUMP: "fog.dump" });
     await pay();
 
     // The first recovery has a dump that lacks a payment, and the second has no backup.
@@ -94,7 +94,7 @@ test.skipIf(!hasPostgres())(
     ] as const) {
       const checkDatabase = () => follow("fog-recovery.md#check-the-database", { DATABASE_URL });
       await checkDatabase();
-      await follow("fog-recovery.md#lose-the-fog-database", {
+      await follow("fog-drills.md#lose-the-fog-database", {
         ADMIN_URL: postgres.url,
         PRACTICE_DATABASE: lost,
       });
@@ -104,7 +104,10 @@ test.skipIf(!hasPostgres())(
       await Promise.all(hosts.map(stop));
       const NEW_DATABASE_URL = await createDatabase(name);
       if (name === "restored")
-        await follow("fog-recovery.md#restore-without-an-archive", { NEW_DATABASE_URL, DUMP: "fog.dump" });
+        await follow("fog-restore-database.md#restore-without-an-archive", {
+          NEW_DATABASE_URL,
+          DUMP: "fog.dump",
+        });
       for (const file of hosts.map((name) => `${name}/fog.toml`))
         writeFileSync(join(directory.path, file), read(file).replace(DATABASE_URL, NEW_DATABASE_URL));
       DATABASE_URL = NEW_DATABASE_URL;
@@ -132,6 +135,6 @@ test.skipIf(!hasPostgres())("a promoted standby accepts writes", async () => {
   const { url } = postgres.startReplica({ slot: "db2" });
   postgres.stop();
 
-  await operator.follow(readProcedure("fog-recovery.md#promote-a-standby"), { STANDBY_URL: url });
+  await operator.follow(readProcedure("fog-restore-database.md#promote-a-standby"), { STANDBY_URL: url });
   expect(await operator.run(`psql '${url}' --command 'CREATE TABLE written ()'`)).toBe("CREATE TABLE");
 });

@@ -276,7 +276,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
     return `insecure-fog-ingest://localhost:${port + 10}/`;
   }
   const loseIngest = (port: number) =>
-    follow("fog-recovery.md#lose-an-ingest-server", { PID: read(`${port}.pid`).trim() });
+    follow("fog-drills.md#lose-an-ingest-server", { PID: read(`${port}.pid`).trim() });
 
   test("deliver a payment", async () => {
     DATABASE_URL = await createDatabase("operators");
@@ -298,7 +298,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
 
   test("renew the certificate", async () => {
     const chain = read("chain.pem");
-    await follow("fog-maintenance.md#renew-a-separate-servers-certificate", { CERTIFICATES: directory });
+    await follow("fog-certificates.md#renew-a-separate-servers-certificate", { CERTIFICATES: directory });
     expect(read("chain.pem")).not.toBe(chain);
   });
 
@@ -342,7 +342,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   });
 
   test("shard the view server", async () => {
-    const terminal = await follow("deployment-fog.md#shard-by-block-range", {
+    const terminal = await follow("fog-scaling.md#shard-by-block-range", {
       DATABASE_URL,
       MC_CHAIN_ID: "example",
       ENCLAVE,
@@ -411,7 +411,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
 
   test("fail over manually", async () => {
     await loseIngest(4633);
-    await follow("fog-recovery.md#fail-over-an-ingest-server", {
+    await follow("fog-server-recovery.md#fail-over-an-ingest-server", {
       BACKUP: "insecure-fog-ingest://localhost:4644/",
       PEERS: "insecure-igp://localhost:4634/",
       FOG_URL,
@@ -423,7 +423,7 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   test("recover from a lost key", async () => {
     await loseIngest(4634);
     const LOST_KEY = await readPublishedKey(FOG_URL);
-    const { output } = await follow("fog-recovery.md#recover-from-a-lost-key", {
+    const { output } = await follow("fog-server-recovery.md#recover-from-a-lost-key", {
       LOST_KEY,
       NEW: await startIngest(4635),
     });
@@ -432,18 +432,18 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   });
 
   test("restore a dump that lacks a block", async () => {
-    await follow("fog-recovery.md#create-a-dump", { DATABASE_URL, DUMP: "recovery.dump" });
+    await follow("fog-backup.md#create-a-dump", { DATABASE_URL, DUMP: "recovery.dump" });
     await pay();
     await loseIngest(4635);
     const restored = await createDatabase("restored");
     await operator.run(`pg_restore --dbname '${restored}' recovery.dump`);
     const SERVER = await startIngest(4635, restored);
-    await follow("fog-recovery.md#resume-separate-servers", {
+    await follow("fog-server-recovery.md#resume-separate-servers", {
       DATABASE_URL: restored,
       SURVIVING: SERVER,
       NODES,
     });
-    await follow("fog-recovery.md#check-the-keys-of-separate-servers", { SERVER });
+    await follow("fog-server-recovery.md#check-the-keys-of-separate-servers", { SERVER });
 
     const countBlocks = (url: string) =>
       operator.run(`psql '${url}' -Atc 'SELECT count(DISTINCT block_number) FROM ingested_blocks'`);

@@ -60,7 +60,7 @@ export class FogDeployment implements AsyncDisposable {
     mkdirSync(directory);
     await using resources = new AsyncDisposableStack();
     const deployment = resources.use(new FogDeployment(directory, await freePorts(PORT_COUNT)));
-    const certificates = readCommands("fog-maintenance.md#create-report-certificates").join("");
+    const certificates = readCommands("fog-certificates.md#create-report-certificates").join("");
     await Promise.all([
       deployment.#startValidators(),
       deployment.#run(`${certificates}mobilecoin fog-sql-recovery-db-migrations`),

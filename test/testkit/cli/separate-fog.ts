@@ -24,7 +24,7 @@ export function listSeparateFogSteps(): Step[] {
   return [
     ...Object.entries(FOG_SETTINGS).map(([name, value]) => run(`export ${name}=${value}`)),
     run("mobilecoin fog-sql-recovery-db-migrations"),
-    ...readProcedure("fog-maintenance.md#create-report-certificates").steps,
+    ...readProcedure("fog-certificates.md#create-report-certificates").steps,
     serve(
       "mobilecoin fog-report-server --client-listen-uri insecure-fog://127.0.0.1:4622/ --admin-listen-uri insecure-mca://127.0.0.1:8622/ --signing-chain chain.pem --signing-key report.key",
     ),

@@ -33,6 +33,15 @@ export interface RouterOrStoreOptions extends ServerOptions, TokenOptions, Encla
   readonly clientResponderId: string;
 }
 
+/** The help text that both routers share. */
+export const ROUTER_HELP = `
+Stores that report exactly the same block range are replicas, and each query goes to one of them. Stores whose ranges
+overlap but differ each receive every query. If a URI has no sharding_strategy, the router uses the range that the store
+reports. A store that reports no range is a replica only if its URI specifies one.
+
+The router checks every store each second, and avoids a replica that lags or has been silent for about two seconds.
+Queries fail if no replica of a needed range responds. See docs/operators/fog-scaling.md.`;
+
 /**
  * Adds the options that routers and stores share.
  *
@@ -66,7 +75,7 @@ export function partitionsOption(): Option {
 /** Returns `--sharding-strategy`, which selects the blocks that a store holds. */
 export function shardingOption(): Option {
   const meaning =
-    'block range with an exclusive end, such as 0-400000, or without an end, such as 400000-, or "default" for all blocks';
+    'block range with an exclusive end, such as 0-400000, or without an end, such as 400000-, or "default" for all blocks; the reference\'s servers need 400000-18446744073709551615 in place of 400000-';
   return new Option("--sharding-strategy <blocks>", meaning)
     .env("MC_SHARDING_STRATEGY")
     .default(ALL_BLOCKS, "default")

@@ -80,7 +80,7 @@ export type IngestErrorCode =
   /**
    * The state file belongs to another chain, or records a key as lost that is in use.
    * @message the state file does not belong to this recovery database
-   * @remedy Keep [the file](../operators/fog-recovery.md#a-rejected-state-file), and check `DATABASE_URL` and the ledger.
+   * @remedy Keep [the file](../operators/fog-server-recovery.md#a-rejected-state-file), and check `DATABASE_URL` and the ledger.
    * Use a new one only if this one comes from a rehearsal or a test network.
    */
   | "StateFileRejected"

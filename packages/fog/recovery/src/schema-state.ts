@@ -3,7 +3,7 @@ import { boolOf, type Queries } from "./sql.ts";
 /** The explanation that every command prints for a partly loaded dump. */
 export const PARTIAL_DUMP = {
   problem: "Fog's tables lack some of their keys, so a dump was loaded only in part",
-  fix: "wait if the dump is still loading; otherwise, load a complete dump into a new database (see docs/operators/fog-recovery.md#restore-without-an-archive)",
+  fix: "wait if the dump is still loading; otherwise, load a complete dump into a new database (see docs/operators/fog-restore-database.md#restore-without-an-archive)",
 };
 
 // A dump starts with the types, and ends with the foreign keys, sorted by table, so those of `user_events` come last.

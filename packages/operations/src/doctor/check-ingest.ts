@@ -115,7 +115,7 @@ export function compareIngestServers(
       findings.problem(
         about,
         "none of the given ingest servers holds this published key, and Fog view waits for its blocks",
-        "pass the URIs of all ingest servers; if none has the key, follow docs/operators/fog-recovery.md#recover-from-a-lost-key",
+        "pass the URIs of all ingest servers; if none has the key, follow docs/operators/fog-server-recovery.md#recover-from-a-lost-key",
       );
       continue;
     }

@@ -327,7 +327,7 @@ function checkFog({ findings, about }: ServerCheck, metrics: Metrics): void {
       `the recovery database lost ${lost} blocks since this server started, as happens after a restore or a failover to a lagging replica`,
       {
         code: "checkRescan",
-        text: "ingest scans them again automatically; follow docs/operators/fog-recovery.md#check-the-keys-of-separate-servers",
+        text: "ingest scans them again automatically; follow docs/operators/fog-server-recovery.md#check-the-keys-of-separate-servers",
       },
     );
   }

@@ -16,7 +16,7 @@ import type { ServerCheck, ServerState } from "./server-check.ts";
 
 const RENEW: Advice = {
   code: "renewReportChain",
-  text: "create a new chain as described in docs/operators/fog-maintenance.md#create-report-certificates; the report server reloads it automatically",
+  text: "create a new chain as described in docs/operators/fog-certificates.md#create-report-certificates; the report server reloads it automatically",
 };
 
 /** Fetches a report server's reports and validates them as a sender does. */

@@ -54,7 +54,7 @@ export function readAuthoritySpki(file: string): Uint8Array {
     if (!(cause instanceof AttestationError)) throw cause;
     throw new UserError(`wallets would reject the root certificate in ${file}`, {
       cause,
-      advice: "reissue that certificate; see docs/operators/fog-maintenance.md#certificate-rules",
+      advice: "reissue that certificate; see docs/operators/fog-certificates.md#certificate-rules",
     });
   }
 }

@@ -58,7 +58,7 @@ export class Operator {
 
   /** Creates the keys, certificates and origin block that every deployment starts from. */
   async createNetworkFiles(): Promise<void> {
-    await this.follow("fog-maintenance.md#create-report-certificates");
+    await this.follow("fog-certificates.md#create-report-certificates");
     await this.follow("deployment.md#create-the-networks-files");
   }
 

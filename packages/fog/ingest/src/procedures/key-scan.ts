@@ -44,7 +44,7 @@ export class KeyScan {
     throw new ProcedureError(
       "WrongKey",
       `${describeKey(record.ingressPublicKey)} was reported lost`,
-      "keep all state files, and follow docs/operators/fog-recovery.md#recover-from-a-lost-key",
+      "keep all state files, and follow docs/operators/fog-server-recovery.md#recover-from-a-lost-key",
     );
   }
 

@@ -1,3 +1,18 @@
+/**
+ * The procedure of `fog restore` and `fog-restore`. It stores no progress, and a repeated run adds no missed blocks, even
+ * if the chain has grown. It has these steps:
+ *
+ * 1. Wait for the servers to write back their key records. If no surviving key is in use, choose a server of the new
+ *    cluster, which needs a current ledger and may already be active.
+ * 2. Ask the operator to confirm any loss, and fail if an unlisted server is scanning with a lost key.
+ * 3. Scan with each surviving key until it is finished or current. A server without a lease loses its unreachable,
+ *    unlisted peers.
+ * 4. Store the lost keys and missed ranges in one transaction. This precedes step 3 if no lost key blocks the view stores.
+ * 5. Activate the new cluster if necessary.
+ *
+ * A key that was activated after the backup may have left no record, so `report-lost-ingress-key` cannot cover it. The
+ * plan represents it with a placeholder, which `get-ingress-public-key-records --include-lost` lists.
+ */
 import type { IngressKeyRecord } from "@mobilecoin-ts/recovery";
 import {
   decideKeyChange,

@@ -108,7 +108,7 @@ async function checkRotation(procedure: Procedure, { oldUris, newUris }: Rotatio
     throw new ProcedureError(
       "WrongKey",
       "none of the old servers holds a published ingress key",
-      "check that --old and --new are not swapped, and that --old holds the published key; if no server has it, follow docs/operators/fog-recovery.md#recover-from-a-lost-key",
+      "check that --old and --new are not swapped, and that --old holds the published key; if no server has it, follow docs/operators/fog-server-recovery.md#recover-from-a-lost-key",
     );
   }
   requireForwards(findKey(keys, chosen.key), oldKeys);
@@ -143,7 +143,7 @@ async function requireNoThirdKey(
   throw new ProcedureError(
     "WrongKey",
     `${describeKey(third.ingressPublicKey)} is in use, but none of the listed servers holds it`,
-    "finish the rotation that introduced that key; if no server has it, follow docs/operators/fog-recovery.md#recover-from-a-lost-key",
+    "finish the rotation that introduced that key; if no server has it, follow docs/operators/fog-server-recovery.md#recover-from-a-lost-key",
   );
 }
 

@@ -18,6 +18,9 @@ export interface KeyRecordsOptions {
  * in a restore or failover. The records determine which blocks may contain payments to each key, and they cannot be
  * recomputed from the ledger. Also updates the set of outstanding keys.
  *
+ * It cannot recognize another Fog's file if the database has no key yet, if that file only adds a key, or if this Fog's
+ * servers are stopped and the chain is idle. It then writes the file's records, and view stores wait for those keys.
+ *
  * @throws IngestError `StateFileRejected` or `WrongChain`, in which case neither side has changed; RecoveryError;
  * BlockProviderError; the signal's reason
  */
@@ -95,7 +98,7 @@ async function writeBack(
 function rejectFile(reason: string): IngestError {
   return new IngestError(
     "StateFileRejected",
-    `the state file does not belong to this recovery database: ${reason}. No key was changed. Check the database URL and the ledger. If the file comes from a rehearsal or a test network, start this server with a new state file. Otherwise, keep the file, and see docs/operators/fog-recovery.md#a-rejected-state-file`,
+    `the state file does not belong to this recovery database: ${reason}. No key was changed. Check the database URL and the ledger. If the file comes from a rehearsal or a test network, start this server with a new state file. Otherwise, keep the file, and see docs/operators/fog-server-recovery.md#a-rejected-state-file`,
   );
 }
 

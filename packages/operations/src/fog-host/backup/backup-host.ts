@@ -53,7 +53,7 @@ export async function backUpHost(path: string, directory: string, lockFile: stri
       `this host has lost keys that its earlier backup has: ${lost.join(", ")}. That backup is now ${kept}, and ${path} is a new one without them`,
       {
         advice:
-          "recover the keys from the earlier backup; see Lost keys in docs/operators/fog-maintenance.md",
+          "recover the keys from the earlier backup; see Lost keys in docs/operators/fog-replace-host.md",
       },
     );
   await requireSealingKey(entries, files, path);

@@ -24,7 +24,11 @@ interface StoredKey {
   readonly published: readonly string[];
 }
 
-/** Returns the names of the files in an earlier archive whose keys the host no longer has. */
+/**
+ * Returns the names of the files in an earlier archive whose keys the host no longer has. A key is lost if it is an ingress
+ * key that is gone, or a permanent secret that has changed, such as the report key, the token or a simulated enclave's
+ * sealing key. A rotation loses none, because the host keeps its retired keys.
+ */
 export function findLostKeys(earlier: Entries, current: Entries, files: SiteFiles): string[] {
   const toName = (path: string) => nameEntry(files.directory, path);
   const developmentKey = join(files.attestation, DEVELOPMENT_KEY_FILE);

@@ -34,7 +34,7 @@ export async function requireSealingKey(entries: Entries, files: SiteFiles, path
   if (!isSimulated || !hasIngressKey(entries, files)) return;
   const reject = (problem: string) =>
     new UserError(`${files.sealRoot} ${problem}, so ${path} cannot restore this host's ingress keys`, {
-      advice: "copy that file from an earlier backup; see Lost keys in docs/operators/fog-maintenance.md",
+      advice: "copy that file from an earlier backup; see Lost keys in docs/operators/fog-replace-host.md",
     });
   const root = entries.get(nameEntry(files.directory, files.sealRoot))?.bytes;
   if (root?.length !== SEAL_ROOT_LENGTH) throw reject("is missing or damaged");

@@ -335,7 +335,7 @@ export class KeyKeeper implements AsyncDisposable {
     if (stored && this.#sealRoot && equalBytes(stored, this.#sealRoot)) return;
     this.#report(
       `the sealing key in ${enclave.sealFolder} is missing or has changed, so this host cannot read its ingress keys after a restart`,
-      "copy it from the host's backup before you restart; see Lost keys in docs/operators/fog-maintenance.md",
+      "copy it from the host's backup before you restart; see Lost keys in docs/operators/fog-replace-host.md",
     );
   }
 

@@ -1,6 +1,9 @@
 /**
  * Only the enclave that sealed an ingress key can use it, and only its own release can run that enclave. install.sh keeps
  * every release in one directory, so a host finds the right one by its measurement, even after a restore.
+ *
+ * After an upgrade, `fog run` runs that release's ingest server next to its own until the old key is finished, and starts it
+ * again after a crash or a reboot.
  */
 import { execFile } from "node:child_process";
 import { readdirSync, realpathSync } from "node:fs";

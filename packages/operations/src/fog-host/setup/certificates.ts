@@ -77,7 +77,7 @@ export function checkChain(pem: string, key: KeyObject): string {
   const reason = referenceRejection(chain, new Date());
   if (reason === undefined) return chain.map((certificate) => encodePem("CERTIFICATE", certificate)).join("");
   throw new UserError(`phone wallets would reject the report chain: ${reason}`, {
-    advice: "reissue that certificate; see docs/operators/fog-maintenance.md#certificate-rules",
+    advice: "reissue that certificate; see docs/operators/fog-certificates.md#certificate-rules",
   });
 }
 

@@ -41,7 +41,10 @@ export function addFogIngestClientCommands(program: Command, { terminal }: Comma
       `
 A server that starts without a state file creates an unpublished key, which you can discard. activate publishes it,
 but cannot detect every lag of the ledger, so wait for the first sync. If a failed activation has left the key in the
-database, activate it again, because reporting it as lost makes wallets scan the missed blocks.`,
+database, activate it again, because reporting it as lost makes wallets scan the missed blocks.
+
+With --automatic-failover, activating a backup needs no response from its peers, and fails if the active server still
+sends heartbeats. It also replaces a stopped server that had no lease.`,
     )
     .addHelpText(
       "after",

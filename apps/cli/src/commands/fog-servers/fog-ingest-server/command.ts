@@ -42,8 +42,9 @@ The servers of a cluster share one ingress key. One is active and scans blocks. 
 no throughput. An active server resumes after a restart unless a backup has taken over. Without --automatic-failover,
 it first waits until it can use the database and all peers confirm that they are idle.
 
-For --automatic-failover, give all servers the same database role, with SELECT, INSERT and UPDATE on Fog's tables. To
-turn it on in a running cluster, restart the backups with it, and then the active server.
+For --automatic-failover, give all servers the same database role, with SELECT, INSERT and UPDATE on Fog's tables, and
+UPDATE on their sequences. To turn it on in a running cluster, restart the backups with it, and then the
+active server.
 
 A larger --pubkey-expiry-window lets a payment stay pending longer, but slows rotations, and makes wallets scan more
 blocks if a key is lost. Wallets normally allow 50 blocks for a payment, so use 50 to 100 in production. The flag applies

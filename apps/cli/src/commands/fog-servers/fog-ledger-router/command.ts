@@ -14,6 +14,7 @@ import {
 import { MAX_INTEGER_OPTION } from "../../../server/server-options.ts";
 import {
   addRouterOrStoreOptions,
+  ROUTER_HELP,
   routerCredentials,
   runRouterOrStore,
 } from "../../../server/shard-server.ts";
@@ -47,6 +48,7 @@ export function addFogLedgerRouterCommand(program: Command, { terminal }: Comman
     );
   addRouterOrStoreOptions(addBlockSourceOptions(command), "fogLedger");
   addOutputCapacityOption(command)
+    .addHelpText("after", ROUTER_HELP)
     .addHelpText(
       "after",
       examples(

@@ -20,6 +20,15 @@ interface RestoreOptions extends ProcedureOptions {
   readonly yes?: boolean;
 }
 
+const HELP = `
+Run it after every restore of the database (see docs/operators/fog-server-recovery.md#resume-separate-servers). Every
+listed consensus node must respond. If the database has no key and none survives, pass the block at which your Fog
+started as --unknown-key-since, or wallets must scan from block 1.
+
+If every key since the backup survives, you can use fog-ingest-client instead. For each key that is not retired, or whose
+last_scanned_block is below its pubkey_expiry, choose a server that holds it, remove its lost peers with set-peers, and
+activate it. Wait until each retired key has reached its expiry, and the current key has reached the last block.`;
+
 /** Adds `mobilecoin fog-restore`, which resumes Fog after its database was restored. */
 export function addFogRestoreCommand(program: Command, { terminal }: CommandContext): void {
   const command = program
@@ -60,6 +69,7 @@ export function addFogRestoreCommand(program: Command, { terminal }: CommandCont
     )
     .option("--yes", "mark keys as lost and blocks as missed without asking");
   addProcedureOptions(command)
+    .addHelpText("after", HELP)
     .addHelpText(
       "after",
       examples(

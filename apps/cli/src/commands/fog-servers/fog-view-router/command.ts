@@ -7,6 +7,7 @@ import { EXAMPLE_ENCLAVE_FLAGS } from "../../../server/enclave-options.ts";
 import { LOG_NAME } from "../../../server/fog-view-options.ts";
 import {
   addRouterOrStoreOptions,
+  ROUTER_HELP,
   type RouterOrStoreOptions,
   routerCredentials,
   runRouterOrStore,
@@ -30,6 +31,7 @@ export function addFogViewRouterCommand(program: Command, { terminal }: CommandC
       ).argParser(collectList()),
     );
   addRouterOrStoreOptions(command, "fogView", "fogViewRouter")
+    .addHelpText("after", ROUTER_HELP)
     .addHelpText(
       "after",
       examples(
