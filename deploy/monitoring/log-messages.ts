@@ -26,7 +26,7 @@ export const LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["consensus is stalled; the node reports NOT_SERVING until it appends a block"],
         remedy:
-          "If the [`cause`](../operators/consensus.md#health-checks) is `storedVotes`, see [A node waits](../operators/restarts.md#a-node-waits). Otherwise, the `peers` have not voted (`pendingValues`), or the node cannot catch up (`peersAhead`). Start the members that are down, and check `tx_source_urls`.",
+          "If the `cause` is `storedVotes`, see [A node waits](../operators/restarts.md#a-node-waits). Otherwise, the `peers` have not voted (`pendingValues`), or the node cannot catch up (`peersAhead`). Start the members that are down, and check `tx_source_urls`.",
       },
       {
         messages: ["the attested handshake with a peer was rejected"],
@@ -72,7 +72,7 @@ export const LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["the block's transactions are unavailable or too large for the enclave"],
         remedy:
-          "The transactions were lost in a restart, or exceed the [limit](../operators/consensus.md#limits). If the node forms no quorum with the nodes that built the block, it cannot catch up, so stop it and [import](../operators/archives.md) the block from a trusted archive.",
+          "The transactions were lost in a restart, or exceed the [limit](cli/consensus-node.md). If the node forms no quorum with the nodes that built the block, it cannot catch up, so stop it and [import](../operators/archives.md) the block from a trusted archive.",
       },
       {
         messages: ["failed to catch up; retrying"],

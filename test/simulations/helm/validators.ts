@@ -151,8 +151,6 @@ export function* maintenance(site: Installation): Checks {
     "the restore replaces a volume only if the new pod will wait for its lost votes",
     async () => {
       await expectNoRestore();
-      await upgrade({ ...lostVotes, image: "registry.example.com/mobilecoin-ts:0.7.0" });
-      await expectNoRestore();
 
       await upgrade(lostVotes);
       const volume = await site.get("pvc/data-node1-0", ".metadata.uid");

@@ -1,5 +1,7 @@
 /**
  * Block metadata is returned exactly as it was stored. Version 2 stores each of its shared parts once.
+ * A part is written in the transaction of the first block that uses it, and is never changed or removed. Readers check it
+ * against its digest.
  *
  * The caches only pair bytes with their digest, which holds whether or not a transaction commits. A writer always checks
  * the table itself to learn whether a part is stored.

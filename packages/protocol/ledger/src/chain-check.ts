@@ -1,7 +1,8 @@
 /**
  * Decides whether a local ledger and a network are the same chain. A block id commits to all earlier blocks, so the id
  * of the newest common block decides, even for chains that share their origin block. Responses are unsigned and count
- * only as votes.
+ * only as votes, of which the majority decides. The nodes and their proxies must therefore serve `BlockchainAPI.GetBlocks`.
+ * Until the first confirmation, local blocks that no node has also count as a mismatch.
  */
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { abortable, type Clock, pause, systemClock } from "@mobilecoin-ts/runtime";

@@ -11,7 +11,7 @@ export function observeLedger(registry: MetricsRegistry, ledger: LedgerStore): v
   const labelled = (op: string) => ({ op, db_path: ledger.folder });
   registry.gauge({
     name: "ledger_db_gauge",
-    help: "Ledger size in blocks, outputs and bytes",
+    help: "Ledger size in blocks, outputs and bytes, and the downloaded blocks that are not indexed yet (num_deferred_blocks)",
     labels: LABELS,
     collect(gauge) {
       gauge.set(labelled("num_blocks"), Number(ledger.blockCount()));

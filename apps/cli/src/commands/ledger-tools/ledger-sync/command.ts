@@ -32,6 +32,31 @@ interface SyncOptions {
   readonly log: string;
 }
 
+const SYNC_HELP = `
+Quorum:
+  Peers  Must agree  May be down  Lying peers that cannot insert a block
+  1      1           0            0
+  2      2           0            1
+  3      2           1            1
+  4      3           1            2
+  5      4           1            3
+  10     7           3            6
+
+Peers that are down do not lower the quorum, so a copy that lists only some validators tolerates fewer outages than
+the network. With --quorum-set, the agreeing peers must also leave too few others to satisfy the set, so a threshold
+of 1 of 3 requires all three.
+
+The mainnet and testnet presets require 7 of 10 and 3 of 5 nodes, and --peer replaces that quorum too. To list the
+hosts that a firewall must allow, run: mobilecoin network show main
+
+Monitoring:
+  A problem that lasts five seconds, or 30 for unreadable archives, is a stall. The admin port then reports
+  NOT_SERVING, so do not use it for a liveness probe. See docs/operators/archives.md#a-ledger-copy-is-stalled.
+
+During a long sync, sync_progress in the admin API's configuration has block_count, target_block_count,
+blocks_per_second and remaining_seconds. The estimate uses the last minute's rate, so it is too low if later blocks
+are larger. A full disk stalls the sync without damage.`;
+
 /**
  * Adds `mobilecoin ledger-sync`, which maintains an up-to-date, verified copy of a network's ledger (03 sections 2.11
  * and 2.12).
@@ -69,6 +94,7 @@ export function addLedgerSyncCommand(program: Command, { terminal }: CommandCont
     .addOption(adminOption("MC_LEDGER_SYNC_ADMIN_LISTEN_URI"))
     .addOption(proxyOption())
     .addOption(logOption())
+    .addHelpText("after", SYNC_HELP)
     .addHelpText(
       "after",
       examples(

@@ -30,6 +30,16 @@ const MAX_THREADS = 256;
 /** How long to retry a failing object store. */
 const STORE_RETRY_LIMIT_MS = 60_000;
 
+const CONVERT_HELP = `
+The copy needs its own disk space, and appears only once it is complete. If the command is interrupted, run it again.
+
+To compact a version 1 ledger:
+  1. Upgrade every program that opens the ledger, including readers such as Fog servers and the explorer.
+  2. Stop a consensus node, so that the copy has every block that it signed. ledger-sync and the wallet service
+     can keep running, and download the newer blocks again later.
+  3. Convert the ledger, and check the copy with mobilecoin ledger verify.
+  4. Stop the programs, replace the original directory with the copy, and start them again.`;
+
 /** Adds `mobilecoin ledger` and its subcommands. */
 export function addLedgerCommands(program: Command, context: CommandContext): void {
   const { terminal } = context;
@@ -182,7 +192,8 @@ export function addLedgerCommands(program: Command, context: CommandContext): vo
     .description(
       "write a compact copy of a ledger from an earlier release or from the reference programs (stop those first), leaving the original unchanged",
     )
-    .option("--to-reference", "write a ledger for the reference programs")
+    .option("--to-reference", "write a ledger for the reference programs, from either format version")
+    .addHelpText("after", CONVERT_HELP)
     .addHelpText(
       "after",
       examples(

@@ -33,6 +33,37 @@ import { printLine } from "../../../terminal/terminal.ts";
 
 const MAX_WORKERS = 256;
 
+const NODE_HELP = `
+Health:
+  The client port reports NOT_SERVING while the node has no quorum, is stalled, is catching up, does not know its
+  peers' keys, waits because of its votes, has forked, is halted or is stopping. The peer and admin ports report it
+  only during shutdown. A liveness probe on the client port must request the service named "liveness".
+
+A node detects a lost quorum within about 6 seconds, or 20 if packets are dropped. It is stalled after 30 seconds
+without a block if transactions are pending, if peers that its quorum needs are ahead, or if its stored votes hold
+it in a slot. In both cases, it recovers automatically, and still accepts transactions unless it is waiting.
+
+After ten seconds behind its peers, a node downloads blocks from its tx_source_urls. It trusts a block only if it
+has no quorum without the peers that confirm it, so one stopped validator can keep another from catching up.
+
+Limits:
+  Proposal  1,000 values and 40 MiB of transactions per slot
+  Block     240 MiB of transactions and proofs; those with the lowest priority wait for the next block
+  Clients   "Temporarily over capacity" while 3,000 values are pending, or 64 MiB of requests wait for the enclave
+  Cache     20,000 transactions and 1 GiB, half of which is reserved for those that consensus messages mention
+
+Reference nodes can agree on a block that exceeds the enclave's limit of 256 MiB. The node then downloads it, which
+succeeds only if those nodes form a quorum with it.
+
+Memory:
+  Each enclave worker takes about 19 MB. Set --enclave-workers to 0 if several nodes share a machine. On SGX, the
+  manifest must reserve the workers (see: mobilecoin enclave manifest --help).
+
+On Linux, the node saves memory by replacing its process at startup with one that has \`--max-semi-space-size=4\`,
+\`--heap-growing-percent=50\`, and values for \`MALLOC_ARENA_MAX\`, \`MALLOC_MMAP_THRESHOLD_\` and \`MALLOC_TRIM_THRESHOLD_\`.
+Your own values take precedence, and MC_TUNE_MEMORY=0 disables all of them. Set them yourself if the node runs under
+--inspect or inherits a descriptor, such as a flock lock or /dev/fd/3, because its process is then not replaced.`;
+
 interface NodeOptions extends NodeSettings, TokenOptions {
   readonly enclaveWorkers?: number;
   readonly peerListenUri: ServiceUri;
@@ -109,7 +140,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
     .addOption(
       required(
         "--sealed-block-signing-key <file>",
-        "file that stores the enclave's sealed block signing key",
+        "file that stores the enclave's sealed block signing key; the node stores its votes next to it, so it needs a durable disk",
         "MC_SEALED_BLOCK_SIGNING_KEY",
       ),
     );
@@ -128,7 +159,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
     .addOption(
       new Option(
         "--halt-at-block <index>",
-        "stop voting and reject transactions once the ledger has this block",
+        "stop voting and reject transactions once the ledger has this block, but keep serving blocks",
       )
         .env("MC_HALT_AT_BLOCK")
         .argParser(parseWholeNumber(0, Number.MAX_SAFE_INTEGER)),
@@ -136,7 +167,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
     .addOption(
       new Option(
         "--lost-votes",
-        "after a lost disk, do not vote until the peers have decided a new block (ignored once votes are stored)",
+        "after a lost disk, do not vote until the peers have decided a new block, even across restarts (ignored once votes are stored)",
       ).env("MC_LOST_VOTES"),
     )
     .addOption(
@@ -186,6 +217,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
         .env("MC_ENCLAVE_WORKERS")
         .argParser(parseWholeNumber(0, MAX_WORKERS)),
     )
+    .addHelpText("after", NODE_HELP)
     .addHelpText(
       "after",
       examples(

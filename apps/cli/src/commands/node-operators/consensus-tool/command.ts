@@ -15,6 +15,44 @@ const ENVIRONMENT = { "--index": "MC_INDEX", "--period": "MC_PERIOD", "--beyond-
 
 const LOCATIONS = { ledger: "ledger", "sealed-key": "sealedKey", "admin-uri": "adminUri" } as const;
 
+const CHECK_HELP = `
+The command queries the node's admin port and every peer in its network file, and trusts their reports. Run it in
+the node's working directory, with any NODE_EXTRA_CA_CERTS that the node uses.
+
+Conditions:
+  voting        the node can vote and is at most about a second behind, and enough peers reach it and accept its key
+  safe-to-stop  every voting or lagging peer keeps a quorum without this node; unknown if that needs a relay
+  halted        the node and all of its peers have halted at the same block id
+
+States other than voting:
+  behind, catchingUp   it lacks a block that another validator has
+  waiting              it has lost its votes, or cannot honor them yet
+  forked, otherChain   it is on another branch
+  halted               it has reached its --halt-at-block
+  noQuorum             too few of its peers respond
+  stalled              it expects a block, but has appended none for 30 seconds
+  unknownKeys          the network is advancing under keys that its network file lacks
+  rejected             peers that it needs omit it from their broadcast_peers
+  enclaveUnresponsive  its enclave did not respond within a few seconds
+  notVoting            it is shutting down
+  unreachable          it did not respond, or has an unexpected key
+  unknown              its state or quorum set is unknown
+
+A peer that reports no state, such as a reference node, counts as voting if it has signed a statement for the latest
+block or the next one. If it has not, send a payment, or pass --peer-admin. The check cannot detect that such a peer
+depends on a relay. It tests that peer's enclave with an empty handshake, which the peer logs as failed.`;
+
+const WAIVER_HELP = `
+A waiver applies once, and only if the ledger still ends at --block-id. It does not cover a later loss of the votes,
+or a wait for another reason. The node discards it if a peer has a longer ledger or another block.
+
+Without --environment-file, run the command as the node's user.`;
+
+const FILE_HELP = `
+With --environment-file, the command reads NAME.env and NAME.consensus-node.env instead of the shell's MC_ variables,
+and arguments override them. The ledger and sealed key paths are relative to the node's working directory, or to the
+current one if the file is outside /etc/mobilecoin.`;
+
 interface FileOption {
   readonly environmentFile?: string;
 }
@@ -33,6 +71,7 @@ export function addConsensusToolCommands(
     .description(
       "check whether a consensus node can stop, query nodes for their last block, wait for a block, or inspect a node's consensus log",
     )
+    .addHelpText("after", FILE_HELP)
     .addHelpText(
       "after",
       examples(
@@ -88,6 +127,7 @@ export function addConsensusToolCommands(
       collectList(),
     )
     .option("--json", "print the result as JSON")
+    .addHelpText("after", CHECK_HELP)
     .addHelpText(
       "after",
       examples(
@@ -111,6 +151,7 @@ export function addConsensusToolCommands(
     .addOption(createFileOption())
     .option("--ledger-path <folder>", "the node's ledger")
     .option("--sealed-block-signing-key <file>", "the node's sealed key, next to which it stores its votes")
+    .addHelpText("after", WAIVER_HELP)
     .addHelpText(
       "after",
       examples(

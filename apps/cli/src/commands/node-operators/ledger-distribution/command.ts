@@ -31,6 +31,12 @@ const ACCESS_LISTS = [
  */
 const ONCE_RETRY_LIMIT_MS = 60_000;
 
+const S3_HELP = `
+S3:
+  Publishing needs s3:PutObject, s3:GetObject and s3:AbortMultipartUpload, and --acl also needs s3:PutObjectAcl.
+  Write the region's standard name, such as eu-west-2, in --dest, AWS_REGION and AWS_DEFAULT_REGION. Unlike the
+  reference, this command does not accept other spellings, such as euwest2.`;
+
 interface DistributionOptions {
   readonly ledgerPath: string;
   readonly dest: string;
@@ -77,6 +83,7 @@ export function addLedgerDistributionCommand(program: Command, { terminal }: Com
     .option("--once", "publish the existing blocks and exit", false)
     .addOption(adminOption("MC_DISTRIBUTION_ADMIN_LISTEN_URI"))
     .addOption(logOption())
+    .addHelpText("after", S3_HELP)
     .addHelpText(
       "after",
       examples(

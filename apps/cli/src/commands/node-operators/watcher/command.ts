@@ -19,6 +19,11 @@ Configuration (TOML; paths are relative to its directory):
   chain_id = "main"                                 main and test reject a development root
 `;
 
+const CONVERT_HELP = `
+The command accepts the databases of all reference releases since 1.0. It copies the signatures, evidence and stored
+blocks, and prints the last block that was read from each archive. The watcher does not audit the earlier blocks
+again, but mobilecoin watcher verify checks their signers against the stored evidence.`;
+
 const ENVIRONMENT = {
   "--watcher-db": "MC_WATCHER_DB",
   "--sources-path": "MC_SOURCES_PATH",
@@ -117,6 +122,7 @@ export function addWatcherCommands(program: Command, { terminal }: CommandContex
     .description(
       "convert a watcher database written by the reference programs, leaving the original unchanged; stop those programs first",
     )
+    .addHelpText("after", CONVERT_HELP)
     .addHelpText("after", examples("mobilecoin watcher convert /var/lib/watcher/db ./watcher"))
     .action(async (source: string, directory: string) =>
       (await import("./watcher-tool.ts")).convert(source, directory, terminal),

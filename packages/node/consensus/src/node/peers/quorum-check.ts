@@ -22,6 +22,10 @@ export interface QuorumCheckOptions {
 /**
  * Tracks whether the peers that respond to this node could form a quorum with it. It relies on polls instead of
  * consensus progress, so it also works on an idle network. The result only affects health reporting, never consensus.
+ *
+ * Polls miss a stopped member outside `broadcast_peers`, and a peer that responds but cannot vote: one that is behind, cannot
+ * reach this node, or has lost its own quorum and sent no message since it started. `ProgressCheck` detects those once a
+ * transaction is pending.
  */
 export class QuorumCheck {
   readonly #options: QuorumCheckOptions;

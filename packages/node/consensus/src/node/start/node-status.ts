@@ -58,9 +58,10 @@ export function nodeStatus({
      * Otherwise `synced`, `catchup`, `stalled`, `no_quorum` or `unknown_keys`.
      */
     sync_status: forkCheck.isForked ? "forked" : worker.isHalted ? "halted" : syncStatus,
-    /** The reason why the node waits instead of voting. It is absent otherwise. */
+    /** The reason why the node waits instead of voting, and the remedy. It is absent otherwise. */
     waiting_reason: worker.waitReason,
     blocks_behind: Math.max(0, ...ahead),
+    /** During a long catch-up: `block_count`, `target_block_count`, `blocks_per_second` and `remaining_seconds`. */
     sync_progress: toProgressJson(worker.catchUpProgress),
     latest_block_hash: bytesToHex(latest.id),
     /** For each peer that signs with an unexpected key: its `responder_id`, the `configured_key`, and its actual `key`. */

@@ -38,7 +38,7 @@ function withFileName(error: unknown, path: string): unknown {
   if (!(error instanceof EnclaveError) || error.remote?.code !== "IntelSealing") return error;
   return new EnclaveError(
     error.code,
-    `cannot unseal the block signing key in ${path}: it was sealed by another enclave, such as the reference's or another version, or on another machine; move the file aside, and the node will generate a new key; keep the old file in case you go back`,
+    `cannot unseal the block signing key in ${path}: it was sealed by another enclave, such as the reference's or another version, or on another machine; move the file aside, but not the .votes and .voted-* files next to it, and the node will generate a new key; keep the old file in case you go back`,
     { remote: error.remote },
   );
 }

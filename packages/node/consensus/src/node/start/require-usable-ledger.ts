@@ -10,7 +10,7 @@ export function requireUsableLedger({ store, config }: Pick<ConsensusNodeOptions
   if (store.blockCount() === 0n) {
     throw new NodeError(
       "Configuration",
-      "the ledger is empty, but a node needs at least the origin block; copy it from another node's ledger or from an archive",
+      "the ledger is empty, but a node needs at least the origin block; for a new node, pass another node's ledger or an archive as --origin-block-path; a node that has run before may have lost its votes too, so follow docs/operators/restarts.md#restore-a-node",
     );
   }
   const { version } = store.latestBlock();

@@ -52,9 +52,9 @@ export class LostVotes implements AsyncDisposable {
     if (!this.#wait?.isPending) return undefined;
     const { until } = this.#wait;
     if (until !== undefined)
-      return `the node has lost its votes, so it waits until its peers have decided block ${until - 1n} and it has fetched that block; on an idle network, send a payment`;
+      return `the node has lost its votes, so it waits until its peers have decided block ${until - 1n} and it has fetched that block; on an idle network, send a payment through another node; if the block exists, check that the archives in tx_source_urls have it`;
     return this.#hasPolled
-      ? "the node has lost its votes, and the peers that respond do not form a quorum without it; if this persists, start the other validators, or if they need this node, see mobilecoin consensus-tool waive-lost-votes --help"
+      ? "the node has lost its votes, and the peers that respond do not form a quorum without it; if this persists, start the other validators, let them catch up, and list all that their quorums need in this node's broadcast_peers or known_peers; if every quorum needs this node, see mobilecoin consensus-tool waive-lost-votes --help"
       : "the node has lost its votes, and is polling its peers";
   }
 

@@ -9,9 +9,9 @@ import type { BlockMaker, CandidateBlock } from "../worker/block-maker.ts";
 /** The explanations for a node that cannot honor its stored votes. */
 export const WAIT_REASONS: Readonly<Record<VoteWait["reason"], string>> = {
   ledgerBehind:
-    "the ledger ends before the slots in which the node has voted, so the node waits until it has fetched those blocks",
+    "the ledger ends before the slots in which the node has voted, so the node waits until it has fetched those blocks; if it cannot fetch them, as when its quorum needs nodes outside its broadcast_peers, stop it and run mobilecoin ledger import",
   otherBasis:
-    "the node voted on its next block with other tokens, governors, block version, fee recipient or previous block, so it waits until its peers have decided that block; if they need this node, restart it with the earlier settings",
+    "the node voted on its next block with other tokens, governors, block version, fee recipient or previous block, so it waits until its peers have decided that block; if they need this node, stop all nodes and start them with the earlier settings; if no setting has changed and --ledger-path is correct, see docs/operators/restarts.md#recover-from-a-fork",
 };
 
 export interface NodeVotesOptions {
