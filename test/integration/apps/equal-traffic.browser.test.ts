@@ -1,6 +1,6 @@
 /**
  * Two web wallets in the same state show the same route, and a block pays only one of them. Their requests must be equal
- * (T1 in `docs/fog-privacy.md`). `wallet-routes.test.ts` fails if a route is missing from the list.
+ * (T1 in `docs/internals/threat-model.md`). `wallet-routes.test.ts` fails if a route is missing from the list.
  */
 import { commandDevnet } from "@mobilecoin-ts/devnet";
 import type { BrowserContext, Page, Request } from "playwright-core";

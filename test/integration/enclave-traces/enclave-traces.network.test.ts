@@ -108,7 +108,7 @@ test("a decoded fee is checked, ranked, summed and paid out identically for ever
     "priorities 129,256; totals 800000000,2580",
     "priorities 3200000000000,18446744073709551615; totals 10000000000000000000,18446744073709551615",
   ]);
-  // docs/fog-privacy.md lists these exceptions: the allocation of bigints, and the cipher of the empty memo.
+  // docs/internals/threat-model.md lists these exceptions: the allocation of bigints, and the cipher of the empty memo.
   const compared = executions.map((execution) => ({
     ...execution,
     calls: execution.calls.map((call) => call.replace(CREATES_BIGINT, "$1")),

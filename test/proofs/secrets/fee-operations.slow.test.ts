@@ -65,7 +65,7 @@ const PERMITTED: Readonly<Record<string, readonly string[]>> = {
 
 it("the consensus enclave applies no unlisted operator, condition or lookup to a fee or its token", async () => {
   const { file } = await (await programNamed("consensus")).bundle();
-  const advice = "compute on bytes with masks; otherwise update PERMITTED and docs/fog-privacy.md";
+  const advice = "compute on bytes with masks; otherwise update PERMITTED and docs/internals/threat-model.md";
   expect(findFeeOperations(readFileSync(file, "utf8")), advice).toEqual(PERMITTED);
 });
 

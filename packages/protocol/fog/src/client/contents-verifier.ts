@@ -1,3 +1,10 @@
+/**
+ * A wallet accepts a block's contents only under a report key that its own Fog authority has certified, so a proxy
+ * cannot use them to invent a payment, a spend or a block. Without a valid signature, the wallet queries instead.
+ *
+ * Any holder of that key can invent them, and enough invented outputs change the wallet's size class, which links its
+ * address to the client. The signature names the ledger only by its chain id.
+ */
 import { parseCertificate } from "@mobilecoin-ts/attestation";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import { txOutCodec } from "@mobilecoin-ts/transaction";

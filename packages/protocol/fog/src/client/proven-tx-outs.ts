@@ -1,6 +1,12 @@
 /**
  * A response is accepted or rejected as a whole, before the caller sees any output, and no error names an output. A
  * server that alters a ring member therefore cannot learn from the result whether it was the input (ADR 0024).
+ *
+ * 1. Every proof must have the requested index, and exactly the ranges that lead from that index to the root.
+ * 2. All proofs must have the same highest index and root. If their highest indexes differ, the identical request is
+ *    repeated.
+ * 3. The tree must agree with a trusted root, if there is one. The request always includes that root's last output,
+ *    whose proof yields the earlier root. This adds about 1.6 KB to the response, and no round trip.
  */
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import {

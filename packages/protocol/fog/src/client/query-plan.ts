@@ -1,3 +1,17 @@
+/**
+ * A Fog view query reveals the number of users, which are the pairs of a tracked subaddress and an unfinished ingest
+ * invocation. It does not reveal how many records exist, except through the number of follow-up queries.
+ *
+ * If all of a user's keys have records, a follow-up query continues the search. The first is twice as large as the
+ * initial queries together, and each later one doubles, up to `DEFAULT_LIMIT`. After a query of that size, the doubling
+ * continues up to the server's limit. A failed attempt halves the size, down to `DEFAULT_LIMIT`. The operator already
+ * knows its limit and the failures, so these sizes reveal nothing more.
+ *
+ * With one invocation, no added subaddresses and no offers, an observer can distinguish 0 to 1 new outputs, 2 to 9, 10
+ * to 25 and so on. At the limit, each class is as wide as one query. While the wallet awaits its own payment, the
+ * default subaddress's first class is 0 to 9 outputs, including the change and the lock. Each pending merge adds two
+ * keys per user, up to 32.
+ */
 import { CHANGE_SUBADDRESS, DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { UserRng } from "./user-rng.ts";
 

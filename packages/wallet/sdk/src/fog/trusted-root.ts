@@ -1,6 +1,24 @@
 /**
  * Selects the block header against which Fog ledger's proofs are checked (ADR 0024). A header's root covers the outputs
  * before its block, so their number comes from the previous header. The choice never depends on a payment's inputs.
+ *
+ * These cases remain exposed:
+ *
+ * - No header covers the newest block, which can be old on an idle network, or the blocks that arrive after the headers
+ *   were read. Fog can give those outputs invalid keys and count the replacements, to test whether an input is in the
+ *   newest group.
+ * - A proof for an uncovered output does not show that it exists, so Fog can append an invented gift, reserve or offer
+ *   input.
+ * - Headers are unsigned, so an operator that controls a listed node or the wallet's gateway can confirm a false root.
+ *   A connection therefore prefers nodes outside Fog ledger's domain, unless they fail, are slow or contradict Fog's
+ *   count.
+ * - There is no root if the connection has no headers, or if the node has only its origin block or a test ledger's
+ *   generated blocks.
+ *
+ * The wallet cannot detect an altered mixin in these cases, so it never reacts to an altered input either. It signs
+ * with the keys and amount that it already knows, and consensus returns `InvalidTxOutMembershipProof` whichever member
+ * was altered. An uncovered gift is the exception: its amount comes from the response, so inspecting or claiming it
+ * fails early only if the gift itself was altered.
  */
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import type { NetworkState } from "../network/ledger-access.ts";

@@ -1,4 +1,4 @@
-/** Fog view's queries must not show whether or when an offer is taken (T1 in `docs/fog-privacy.md`). */
+/** Fog view's queries must not show whether or when an offer is taken (T1 in `docs/internals/threat-model.md`). */
 import { AccountKey } from "@mobilecoin-ts/account";
 import { expect, test, vi } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";

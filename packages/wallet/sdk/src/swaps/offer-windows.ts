@@ -1,6 +1,11 @@
 /**
  * A wallet pads its Fog view queries for an offer's outputs until the offer expires, even if it is taken or cancelled
  * earlier. Otherwise, the end of the padding would reveal the block in which that happened.
+ *
+ * While there are unexpired offers, a query has one search key per subaddress and invocation, plus one for each output
+ * that an offer would create, up to 32. An offer that allows partial fills and spends more than it offers has three
+ * outputs, because it has two change outputs. An observer therefore learns when an offer is made, when it expires, and
+ * whether it is of that kind. Another device adds the padding after `swaps.reserve`.
  */
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type SignedContingentInput, sciKeyImage } from "@mobilecoin-ts/transaction";

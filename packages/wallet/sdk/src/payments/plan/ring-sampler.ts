@@ -5,6 +5,19 @@
  * in common, so the selection is derived from a secret and the input's index.
  *
  * Devices that run different releases must agree on the derivation. Changing it exposes inputs that are retried.
+ *
+ * Once its group is full, an input keeps its ring across retries, cancellations, offers, restarts and devices. Until
+ * then, a new output can replace a mixin, which shows that the replaced member is not the input. If the group grows
+ * from n to m outputs between two requests, about 10n/m mixins remain. A wallet therefore reuses a stored transaction's
+ * ring, and repeats the rings of a payment that failed before it was stored, until the wallet is closed. It keeps no
+ * ring for an offer or an inspected gift, and other devices lack these rings.
+ *
+ * A repeated ring links the attempts, and attempts that share only some inputs let the operator group the members into
+ * rings. A witness outside the input's group is recognizable, and an operator that fabricates witnesses can expose five
+ * mixins.
+ *
+ * Consensus accepts an output with an invalid key, but no ring that contains one. Such a member is replaced in a
+ * further request, because a sender could otherwise make its neighbors unspendable.
  */
 import { blake2b256, compareBytes, u64le } from "@mobilecoin-ts/crypto";
 import { RING_SIZE } from "@mobilecoin-ts/transaction";

@@ -1,3 +1,13 @@
+/**
+ * A recovery scan downloads blocks outside the enclave. The operator sees the block at which it starts or resumes, and
+ * its speed, which is slightly lower for a block with many of the account's outputs. A `firstBlock`, like the blocks
+ * that `planScan` samples, reveals the account's approximate age. A wallet never starts a scan automatically, because
+ * an operator that withheld a record can guess that the next client to scan is its owner.
+ *
+ * No recovered key image is queried before the scan is complete, and that query is sent even if the scan found nothing.
+ * Its size class counts all recovered outputs, including spent ones. The subaddresses that had funds are then added to
+ * Fog view's queries, which reveals their number but not their indices.
+ */
 import type { ViewAccountKey } from "@mobilecoin-ts/account";
 import type { LedgerClient, RecoveredOutputs } from "@mobilecoin-ts/fog/client";
 import { type BlockCount, recordOfTxOut, type TxOutRecord } from "@mobilecoin-ts/transaction";

@@ -1,6 +1,11 @@
 /**
  * A stalled Fog reports its own height as the network's, so only a consensus node can show that a wallet is behind. The
  * node's height is unverified. It therefore affects only `Snapshot.freshness`, and each response replaces the last one.
+ *
+ * A connection queries three random nodes, and others only if one fails or is slow. It uses the highest block that two
+ * of them have, or the only response. The request is empty and unattested, so the nodes learn only that a wallet is
+ * online, its credentials, and, outside the default schedule, roughly how often it syncs. The syncs that a payment runs
+ * internally send none. A sync never waits for a node, and cannot detect a new stall if none responds.
  */
 import type { Clock } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
