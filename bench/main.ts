@@ -1,6 +1,17 @@
 /**
  * `npm run bench`: benchmarks this implementation against `@noble/curves` and libsodium's WebAssembly build in one run,
  * and counts field multiplications. `--json` prints one JSON object instead of the table.
+ *
+ * Point operations include decoding and encoding. libsodium has no variable-time multiplication, so `point.mul.public`
+ * is compared with its constant-time one. The table's columns are:
+ *
+ * - "× noble" and "× sodium": the speedup over that baseline.
+ * - "× SIMD": the speed of the kernels for engines without SIMD (`.plain`) or WebAssembly (`.javascript`), relative to
+ *   this engine's.
+ * - "in sodium mult.": the cost in libsodium's variable-base multiplications from the same run, which is comparable
+ *   across machines.
+ * - "field mult.": the two-lane field multiplications and squarings per operation, which set the lower bound on the
+ *   cost.
  */
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";

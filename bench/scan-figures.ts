@@ -1,4 +1,10 @@
-/** The cost of scanning a ledger with a non-Fog wallet, relative to bare checks of the same outputs. */
+/**
+ * The cost of scanning a ledger with a non-Fog wallet, relative to bare checks of the same outputs.
+ *
+ * Bare checks use the same number of threads, and only run `scanTxOuts` on outputs in memory. CPU time covers all
+ * threads, including the reader and their startup. A scan can be faster than bare checks, because the wallet rules out
+ * other accounts' outputs by their amounts before it computes their subaddress.
+ */
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,22 @@
-/** `npm run bench -- apps`: measures the web wallet on a local network with Fog, scaled to a slow CPU. */
+/**
+ * `npm run bench -- apps`: measures the web wallet on a local network with Fog, scaled to a slow CPU.
+ *
+ * Times are four times the CPU time of the page and its worker. They include the benchmark's polling, and exclude
+ * Chromium's other renderers.
+ *
+ * | Result | Measurement |
+ * |---|---|
+ * | `first-load` | The compressed download before a new user can start, without the unlocked wallet's code or the offline copy |
+ * | `first-start`, `start` | The first three seconds of the first visit, and of a later one that shows the password prompt |
+ * | `unlock.balance` | From submitting the password to showing the last known balance |
+ * | `unlock.10`, `unlock.10000` | From the password until one second after Home lists the newest of that many past payments |
+ * | `pay.prepared` | From opening the review until it can be confirmed |
+ * | `pay.submitted` | From pressing the confirm button until the payment is pending, including signing and storing it |
+ * | `places` | Opening the receive, activity, contacts, settings and home screens in sequence |
+ * | `page.longest-task` | The longest task that blocked the page in any step |
+ *
+ * An unmeasured first unlock indexes the past payments. `--unlock-only` skips the payment and navigation steps.
+ */
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
 import { findChromium } from "../../scripts/find-program.ts";

@@ -1,4 +1,13 @@
-/** `npm run bench -- browser`: measures a browser wallet on a local network with Fog, scaled to a slow CPU. */
+/**
+ * `npm run bench -- browser`: measures a browser wallet on a local network with Fog, scaled to a slow CPU.
+ *
+ * Chromium can throttle only a page's main thread, but the wallet runs in a worker, so the benchmark multiplies the
+ * worker's CPU time by four. Network waits are excluded.
+ *
+ * `open` starts the worker and loads an account with 129 outputs from IndexedDB. `sync` polls Fog over two attested
+ * sessions. `prepare.` builds, proves, signs and stores a payment after the worker has warmed up, without which the
+ * first one takes twice as long.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,10 @@
-/** `npm run bench -- explorer`: checks whether the explorer responds as quickly on a long chain as on a short one. */
+/**
+ * `npm run bench -- explorer`: checks whether the explorer responds as quickly on a long chain as on a short one.
+ *
+ * It writes both chains directly into the stores, alternates the same requests between them with a different block each
+ * time, and prints the medians. Each request is sent twice and only the second is timed, so the results exclude
+ * uncached disk reads.
+ */
 import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";

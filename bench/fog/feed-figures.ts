@@ -1,3 +1,8 @@
+/**
+ * Reads a ledger with one key image per output, and times stored as `fog run` stores them. Each result is the median of
+ * five passes: over the outputs (`outputs`), the key images with a watcher's times (`key-images`) or the ledger's
+ * (`key-images-signed`), or whole blocks (`blocks`).
+ */
 import { join } from "node:path";
 import { type BlockProvider, openLedgerBlocks } from "@mobilecoin-ts/fog-blocks";
 import { readKeyImageRange } from "@mobilecoin-ts/fog-blocks/internal";

@@ -1,4 +1,11 @@
-/** Compares `fog run` with separate servers. They run one after the other, on the same devnet and PostgreSQL server. */
+/**
+ * Compares `fog run` with separate servers. They run one after the other, on the same devnet and PostgreSQL server.
+ *
+ * Both run from the installed package with simulated enclaves. The seven separate servers include a backup ingest
+ * server, which `fog run` has only on a second host, and have the default `--user-capacity`. `memory` is the
+ * proportional set size (PSS) after 30 idle seconds, and `idle-cpu` covers the last 15 of them. Both include enclaves
+ * and exclude PostgreSQL.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createClient } from "@connectrpc/connect";

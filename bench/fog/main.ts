@@ -1,4 +1,10 @@
-/** `npm run bench -- fog`: measures Fog's maps, services and enclaves in isolation. */
+/**
+ * `npm run bench -- fog`: measures Fog's maps, services and enclaves in isolation.
+ *
+ * Each benchmark's method is in its `*-figures.ts` file. The servers use their own configuration. The startup
+ * benchmarks need Linux and PostgreSQL, and generate their data on the first run. The query benchmarks' load generator
+ * shares the cores with the servers.
+ */
 import { execFileSync, fork } from "node:child_process";
 import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";

@@ -1,3 +1,18 @@
+/**
+ * Measures this project's oblivious maps. The comparison with `mc-oblivious` in docs/performance.md used a driver that
+ * is not in this repository, and this setup:
+ *
+ * - The Rust map had the types and sizes of the reference's view store: a cuckoo table over Path ORAM, with 16-byte
+ *   keys, 240-byte values and a stash of 32. It used heap storage, which omits the encryption that its enclave needs
+ *   for large maps. It was compiled with Rust 1.95, link-time optimization and `target-cpu=skylake`, and without LVI
+ *   hardening.
+ * - `aligned-cmov` stores blocks with `vpmaskmovq`, which is slow on AMD processors. The modified build replaces each
+ *   such store with a load, a blend and an unconditional store.
+ * - Our map was full, and was queried with ten keys per call. The Rust map held 4,096 records, because filling it takes
+ *   eight minutes. Its times did not change between 1,024 and 32,768 records. Half of the keys were present.
+ * - Our load is a bulk load, which only a new map supports. `mc-oblivious` inserts each record obliviously, as ours
+ *   does later.
+ */
 import { ObliviousMap } from "@mobilecoin-ts/oblivious";
 import type { Figure } from "./figure.ts";
 

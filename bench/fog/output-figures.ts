@@ -1,3 +1,7 @@
+/**
+ * Fills a map of oblivious outputs to its capacity in one process, and verifies every proof that it returns. The times
+ * are CPU times, and exclude the session's encryption and reading the ledger.
+ */
 import { randomInt } from "node:crypto";
 import { getOutputsRequestCodec, getOutputsResponseCodec } from "@mobilecoin-ts/fog";
 import { impliedMerkleRoot, isMembershipProofValid, RING_SIZE } from "@mobilecoin-ts/transaction";

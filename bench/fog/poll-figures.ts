@@ -1,4 +1,21 @@
-/** Counts a wallet's bytes and round trips. The services run in memory, because the client determines these numbers. */
+/**
+ * Counts a wallet's bytes and round trips. The services run in memory, because the client determines these numbers.
+ *
+ * The link has a 300 ms round trip, holds requests for 25 seconds, and states the limits of this project's servers.
+ * Bytes are the plaintext of enclave queries and responses, and the messages of held requests. They exclude HTTP,
+ * encryption, attestation and requests to nodes. Round trips are sequential, and include requests to nodes, but not
+ * attestation or Fog reports. A proposed transaction enters a block immediately. `N` is the number of unspent outputs.
+ *
+ * | Result | Measurement |
+ * |---|---|
+ * | `N.restore` | The first sync with an empty store |
+ * | `N.block` | A visible wallet's mean bytes per block, over 64 blocks that include two catch-ups |
+ * | `N.query` | The bytes of a call to `sync` after one more block |
+ * | `block.growth` | The large wallet's bytes per block, divided by the small wallet's |
+ * | `block.cpu.growth` | Its CPU time per block, with the server's and without saves, divided by that with 100 outputs |
+ * | `idle.` | A visible wallet's traffic in a day without blocks. To estimate data usage, use `payment.idle.bytes`. |
+ * | `merge.100` | The round trips of `merge`, until one payment can spend 100 of 120 equal outputs |
+ */
 import { randomBytes } from "node:crypto";
 import type { OpenWallet } from "@mobilecoin-ts/sdk";
 import { blockVersion, createTxOut } from "@mobilecoin-ts/transaction";

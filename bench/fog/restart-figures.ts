@@ -1,4 +1,20 @@
-/** Measures `fog run` as it starts on a complete ledger, and then the lookups of a payment. Runs only on Linux. */
+/**
+ * Measures `fog run` as it starts on a complete ledger, and then the lookups of a payment. Runs only on Linux.
+ *
+ * The chain has 2.5 outputs and 1.7 key images per block. With 10 million outputs, it takes three minutes of CPU time
+ * to generate, and 4.6 GB in `.state`. Each run creates a host with the default settings and an empty database, so view
+ * has no records. The host plans its own capacities, so the results depend on the machine's memory. One client then
+ * sends attested queries in sequence, and verifies every result and proof.
+ *
+ * | Result | Measurement |
+ * |---|---|
+ * | `cpu`, `ready` | The process tree's CPU time without PostgreSQL, and the elapsed time. The file cache is not cleared. |
+ * | `load-average` | The machine's mean load average during the start, to which the host adds at most about two |
+ * | `memory` | The process tree's peak private memory, sampled every 200 ms |
+ * | `capacity`, `planned-memory` | The ledger's capacity and the memory in the plan that `fog run` prints |
+ * | `rings`, `rings-cpu` | The median response time and the mean CPU time for 22 random ring members |
+ * | `key-images`, `key-images-cpu` | Those times per key image, in queries of 100, of which half are spent |
+ */
 import { mkdirSync, mkdtempDisposableSync, symlinkSync } from "node:fs";
 import { loadavg, tmpdir } from "node:os";
 import { dirname, join } from "node:path";

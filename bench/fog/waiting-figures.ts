@@ -1,3 +1,17 @@
+/**
+ * Connects 10,000 wallets to a host's public port, over HTTP/1.1 or gRPC, and then sends a payment. Each wallet holds
+ * one request for block contents on its own TLS connection, and sends the next as soon as the block arrives, without
+ * verifying or scanning it. The benchmark needs an open-file limit of 20,000.
+ *
+ * | Result | Measurement |
+ * |---|---|
+ * | `held` | The requests that the port holds when memory is sampled. The other wallets are renewing theirs. |
+ * | `memory` | The growth in resident memory of all the host's processes, per wallet |
+ * | `last`, `spread` | The time until the last wallet's response, from the call to `pay` and from the first response |
+ * | `cpu` | The host's CPU time until the last response, per wallet, including the payment and the next requests |
+ * | `contents`, `bytes` | The responses that have the block's contents, and their mean size without HTTP and TLS |
+ * | `payment` | The time until the payment is confirmed and its recipient has found it |
+ */
 import { fork } from "node:child_process";
 import { setTimeout } from "node:timers/promises";
 import { AccountKey } from "@mobilecoin-ts/account";

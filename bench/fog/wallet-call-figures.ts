@@ -1,4 +1,8 @@
-/** Counts the round trips of the calls that a user waits for, in a wallet that has just been opened. */
+/**
+ * Counts the round trips of the calls that a user waits for, in a wallet that has just been opened.
+ *
+ * The wallet runs no `events()` loop. In `poll.confirm.block`, a block arrives during the review.
+ */
 import type { OpenWallet } from "@mobilecoin-ts/sdk";
 import type { Figure } from "./figure.ts";
 import { MemoryLink } from "./memory-link.ts";

@@ -1,4 +1,9 @@
-/** `npm run bench -- ledger`: checks whether per-output costs stay constant from ten thousand to ten million outputs. */
+/**
+ * `npm run bench -- ledger`: checks whether per-output costs stay constant from ten thousand to ten million outputs.
+ *
+ * It writes valid blocks of 50 outputs and 50 key images directly into the ledger's tables, and measures the operations
+ * of nodes and wallets at each size. The time of `ledger verify` includes its startup.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

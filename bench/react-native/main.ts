@@ -1,4 +1,16 @@
-/** `npm run bench -- react-native`: measures the SDK in Hermes with a WebView, and compares it with a browser worker. */
+/**
+ * `npm run bench -- react-native`: measures the SDK in Hermes with a WebView, and compares it with a browser worker.
+ *
+ * It needs `HERMES_PATH`. An Android release bundle runs with its WebView in Chromium and simulated native modules, on
+ * a devnet with Fog. The benchmark records the longest task on the app's thread while a wallet with about 130 outputs
+ * opens, syncs, lists its activity and pays. `long-history` has ten times as many outputs. It then prepares payments
+ * alternately in the app and in a browser worker, and compares the medians. `open-payments` has up to 20 other payments
+ * open, each of which adds a read of 44 KB.
+ *
+ * Times are not scaled to a phone, whose bridge has different costs. Here, a payment's dozen store calls and five HTTP
+ * requests each pass through three processes. The `javascript.` results are single samples of the fallback engine,
+ * which Hermes interprets.
+ */
 import { parseArgs } from "node:util";
 import { generateMnemonic } from "@mobilecoin-ts/account";
 import { createIdempotencyKey, localNetwork, openWallet, parseTokenAmount } from "@mobilecoin-ts/sdk";

@@ -1,4 +1,13 @@
-/** Compares the packed CLI, test kit and devnet with another installed release. Requires Linux. */
+/**
+ * Compares the packed CLI, test kit and devnet with another installed release. Requires Linux.
+ *
+ * Run `npm run package`, install the other release with `npm install --prefix DIRECTORY TARBALL`, and run `npm run -s
+ * bench -- apps --tools DIRECTORY/node_modules/mobilecoin-ts`.
+ *
+ * It reports the start time and peak memory of the test kit (one validator) and the devnet (three), the idle devnet's
+ * CPU time, and the median times of `account balance`, `send` and a payment inside the test network. Unmeasured first
+ * runs fill the caches.
+ */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";

@@ -1,4 +1,15 @@
-// Measures how the cost of a message and of a block depends on the size of a chat. See bench/README.md.
+/**
+ * Measures how the cost of a message and of a block depends on the size of a chat. The ledger and the store are in
+ * memory.
+ *
+ * One chat has many messages, of which a tenth are real payments and the rest are requests. The other has many
+ * conversations, each with a different member and one request. The first read covers every conversation, and is timed
+ * once. The other times are medians of seven rounds, and a block's time includes the wallet's sync. A run fails if the
+ * chat misses a payment, or reports a change in another conversation.
+ *
+ * Only a new message is parsed and verified. The remaining growth comes from comparing the list and creating the
+ * `bubbles` array.
+ */
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import {
   type Chat,

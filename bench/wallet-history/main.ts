@@ -1,4 +1,12 @@
-// Measures how the cost of using a wallet depends on its number of past payments. See bench/README.md.
+/**
+ * Measures how the cost of using a wallet depends on its number of past payments, over a ledger and a Fog in memory.
+ *
+ * Each past payment has a journal record, index entries, a spent output and a lock, but no stored transaction. A
+ * session opens the wallet, reads the newest 100 history entries, and confirms a payment with a key. Memory is what
+ * closing and releasing the wallet then frees, not the peak. Each result is the median of seven sessions. In paged
+ * mode, the command fails if the time or the memory is more than 1.5 times as high with the longer history. `--full`
+ * measures the default mode instead.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

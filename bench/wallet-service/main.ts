@@ -1,4 +1,24 @@
-/** `npm run bench -- wallet-service`: measures the wallet service at the size of an exchange. See bench/README.md. */
+/**
+ * `npm run bench -- wallet-service`: measures the wallet service at the size of an exchange. It exits with status 1 if
+ * a result exceeds the limit that it prints.
+ *
+ * It compares an account with a long history to one with a short history, both with 1,000 unspent outputs. It also
+ * compares the cost of a block for many empty accounts, including the following second, with bare checks of its two
+ * outputs with each view key.
+ *
+ * The service is real, runs on SQLite in its own process, and is called over HTTP. The unspent outputs and the measured
+ * payments are real too. The ledger is in memory, and accepts each transaction immediately. Past withdrawals have no
+ * stored transactions or audit entries, so a real database is larger, and the `spent` and `secreted` balances omit
+ * them. The file cache is not cleared.
+ *
+ * Opening includes scrypt, and lasts until the service is synced. A withdrawal lasts until
+ * `build_and_submit_transaction` returns, and a block until its deposit is in the feed. Times and memory are medians.
+ * The event loop's delay is a maximum, which covers unpaged calls and a payment with 16 inputs and 16 outputs. A
+ * withdrawal with a key makes about 100 index lookups, so its ratio can exceed the limit with a million payments.
+ *
+ * The default sizes need about 10 GB. `--directory` keeps the generated services, so delete it after a change to the
+ * stored format.
+ */
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";

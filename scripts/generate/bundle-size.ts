@@ -1,5 +1,5 @@
 /**
- * Fills in the size of the single-file SDK on the benchmarks page. Nearly every commit changes that size by a few bytes,
+ * Fills in the size of the single-file SDK on the performance page. Nearly every commit changes that size by a few bytes,
  * so the page has a rounded figure, which stays until the size has moved away from it.
  */
 import { gzipSync } from "node:zlib";
@@ -7,7 +7,7 @@ import { replaceGeneratedPart } from "../../deploy/generated-part.ts";
 import { pageFile } from "../package/browser.ts";
 import { oldestEngines, readManifest } from "../package/workspace.ts";
 
-export const BENCHMARKS_PAGE = "bench/README.md";
+export const PERFORMANCE_PAGE = "docs/performance.md";
 
 const STEP_KB = 5;
 /** The relative error at which a figure is stale. It exceeds the rounding error, so a size between two steps fits both. */
@@ -25,7 +25,7 @@ export async function measureSingleFile(root: string): Promise<number> {
  *
  * @throws Error if the page lacks the table's markers.
  */
-export function buildBenchmarksPage(text: string, bytes: number): string {
+export function buildPerformancePage(text: string, bytes: number): string {
   const actualKb = bytes / 1000;
   const statedKb = Number(STATED_SIZE.exec(text)?.[1] ?? 0);
   const isCurrent = Math.abs(statedKb / actualKb - 1) < TOLERANCE;
@@ -36,5 +36,5 @@ export function buildBenchmarksPage(text: string, bytes: number): string {
     "|---|---|---|",
     `| \`lib/sdk/browser.js\` | The single-file SDK, with its worker and kernel | ${sizeKb} KB |`,
   ];
-  return replaceGeneratedPart(BENCHMARKS_PAGE, text, "table of sizes", table.join("\n"));
+  return replaceGeneratedPart(PERFORMANCE_PAGE, text, "table of sizes", table.join("\n"));
 }

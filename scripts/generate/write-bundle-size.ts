@@ -1,9 +1,9 @@
-/** Updates the size of the single-file SDK on the benchmarks page. */
+/** Updates the size of the single-file SDK on the performance page. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { BENCHMARKS_PAGE, buildBenchmarksPage, measureSingleFile } from "./bundle-size.ts";
+import { buildPerformancePage, measureSingleFile, PERFORMANCE_PAGE } from "./bundle-size.ts";
 
 const root = join(import.meta.dirname, "../..");
-const path = join(root, BENCHMARKS_PAGE);
+const path = join(root, PERFORMANCE_PAGE);
 const bytes = await measureSingleFile(root);
-writeFileSync(path, buildBenchmarksPage(readFileSync(path, "utf8"), bytes));
+writeFileSync(path, buildPerformancePage(readFileSync(path, "utf8"), bytes));

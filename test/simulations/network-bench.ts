@@ -1,4 +1,30 @@
-/** `npm run bench -- network`: measures networks of real node processes, and compares them with another node program. */
+/**
+ * `npm run bench -- network`: measures networks of real node processes, and compares them with another node program.
+ *
+ * The nodes have their default settings and simulated enclaves. They run from the installed package, because its
+ * bundles load different code than the sources do. The installation and the payments are cached in `.state`, and the
+ * first run spends two minutes building the payments. A commit for `--against` needs the `--simulation-root` and
+ * `--enclave-css` flags.
+ *
+ * Each network receives a warm-up, then 50 payments one at a time, and then the measured load, over 32 connections and
+ * with at most 450 unconfirmed. A node is much slower during its first few hundred payments, while V8 compiles its
+ * code. A run fails unless all nodes build the same blocks. `--rtt` delays only the traffic between nodes, and does not
+ * limit bandwidth.
+ *
+ * Each payment has two inputs and two outputs, and 37 KB with the default proof length. The ledger stores only the
+ * Merkle paths that the payments use, so the results exclude the disk reads of a large ledger.
+ *
+ * | Result | Measurement |
+ * |---|---|
+ * | Throughput | Payments per second, from the first submission until every ledger has the last payment |
+ * | CPU time | The time of a node's process tree per payment under load |
+ * | Latency | The median time from submitting a single payment until it is in the receiving node's ledger |
+ * | Peak private memory | The largest anonymous memory of any node's process tree, sampled every 100 ms |
+ * | Client CPU time | The time that the clients and the delayed links use per payment |
+ *
+ * A profile includes the profiler's overhead, and attributes time to the nearest caller that has a category in
+ * profiled-nodes.ts.
+ */
 import { accessSync, constants } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { Command, Option } from "commander";
@@ -30,7 +56,7 @@ interface Options {
 
 const command: Command = new Command("npm run -s bench -- network")
   .description(
-    "Packs and installs this checkout, starts networks of its consensus-node processes on this machine, and measures their throughput, CPU time, latency and memory. Clients and nodes share the cores. Requires Linux. See bench/README.md.",
+    "Packs and installs this checkout, starts networks of its consensus-node processes on this machine, and measures their throughput, CPU time, latency and memory. Clients and nodes share the cores. Requires Linux. For the requirements of --node-program, see bench/README.md.",
   )
   .option("--nodes <list>", "network sizes (default: 1,3,5, or 3 with --mixed)", (list) =>
     list.split(",").map(parseInteger(1, 25)),

@@ -1,4 +1,10 @@
-/** Generates chains of one-payment blocks that have the sizes and the costs of the main network's three eras. */
+/**
+ * Generates chains of one-payment blocks that have the sizes and the costs of the main network's three eras.
+ *
+ * The eras are equally long: blocks without metadata (1.1 KB), with an IAS report (5.9 KB), and with DCAP evidence
+ * (20.7 KB). Each node has different evidence, and renews it every 18 hours, which is 1,379 blocks at an assumed 47
+ * seconds per block.
+ */
 import { closeSync, createReadStream, openSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";

@@ -1,4 +1,22 @@
-/** `npm run bench -- ledger --first-sync BLOCKS`: measures the programs that start by reading the whole chain. */
+/**
+ * `npm run bench -- ledger --first-sync BLOCKS`: measures the programs that start by reading the whole chain.
+ *
+ * Ten archives and ten nodes serve a generated chain on loopback, and share the cores with the measured program. A run
+ * fails unless this project's programs reach the right block count and balances. It requires Linux, and each 100,000
+ * blocks take 1 GB in `.state`. The `fog` step also requires PostgreSQL, whose CPU time and memory are excluded.
+ *
+ * CPU time, peak private memory and writes cover the program's process tree. Written bytes and write calls are `wchar`
+ * and `syscw` from `/proc/PID/io`, and include sockets and pipes. The block device's write count includes other
+ * processes.
+ *
+ * The baseline is version 7.0 of the reference. Its `ledger-from-archive` does less work, because it compares no
+ * headers with a node and does not flush the ledger. A wallet service's baseline is that program followed by
+ * `mobilecoind --offline`. Each baseline must be an optimized build that runs in the foreground:
+ *
+ * - `--ledger-program` accepts `--ledger-db`, `--tx-source-url` and `--num-blocks`, and exits when it is done.
+ * - `--wallet-program` accepts mobilecoind's flags, starts without a ledger, and serves its gRPC API. The benchmark
+ *   adds a monitor with two subaddresses for each account.
+ */
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";

@@ -8,7 +8,7 @@ import { countRecords } from "../planning/count-contents.ts";
 import { formatBytes, formatCount } from "../planning/format-size.ts";
 
 const MAIN_NETWORK: ChainSize = { blocks: 4e6, outputs: 10e6 };
-/** The bytes per block and per output (First sync in bench/README.md). */
+/** The bytes per block and per output ("First sync" in docs/performance.md). */
 const DOWNLOAD_BYTES: ChainSize = { blocks: 8_400, outputs: 330 };
 /** The disk space includes the watcher's database and the temporary files of the first sync. */
 const DISK_BYTES: ChainSize = { blocks: 500, outputs: 1_130 };
