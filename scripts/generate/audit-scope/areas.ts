@@ -62,7 +62,7 @@ export const SCOPE: Scope = {
       checks: {
         "SGX evidence": "test/conformance/upstream/sgx.upstream.test.ts",
         "recorded session": "test/conformance/upstream/sessions.upstream.test.ts",
-        "Gramine runs": "docs/internals/testing.md#gramine",
+        "Gramine runs": "docs/evidence.md#enclaves",
       },
     },
     {
@@ -101,7 +101,7 @@ export const SCOPE: Scope = {
       ]),
       checks: {
         "Constant-time analysis": "docs/internals/proofs.md#constant-time",
-        "trace tests": "docs/fog-privacy.md#javascript-in-enclaves",
+        "trace tests": "docs/internals/threat-model.md#javascript-in-enclaves",
       },
     },
     {
@@ -129,7 +129,7 @@ export const SCOPE: Scope = {
       directories: ["packages/protocol/fog", "packages/wallet/sdk", "packages/wallet/client"],
       checks: {
         "Balance scenario": "test/conformance/upstream/fog-balance.upstream.test.ts",
-        "privacy tests": "docs/fog-privacy.md",
+        "privacy tests": "docs/internals/threat-model.md",
         "service client tests": "test/integration/service-client",
       },
     },
