@@ -161,7 +161,7 @@ export const FOG_LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["Gaps in the data? A scanned block is missing"],
         remedy:
-          "The database has a gap, which an [ingest server that cannot rescan](../upgrading.md#separate-fog-servers) can leave after a database failover. At startup, the store waits a minute for the block, and then serves the blocks before it. Back up the database, and delete the key's rows after the gap from `ingested_blocks`. Then activate a backup server with that key, which scans again from the gap, or [report the key lost](../operators/fog-server-recovery.md#recover-from-a-lost-key), even if you have done so before.",
+          "The database has a gap, which an ingest server that cannot rescan can leave after a database failover. At startup, the store waits a minute for the block, and then serves the blocks before it. Back up the database, and delete the key's rows after the gap from `ingested_blocks`. Then activate a backup server with that key, which scans again from the gap, or [report the key lost](../operators/fog-server-recovery.md#recover-from-a-lost-key), even if you have done so before.",
       },
       {
         messages: ["the recovery database contains inconsistent data"],

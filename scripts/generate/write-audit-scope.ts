@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { SCOPE } from "./audit-scope/areas.ts";
-import { buildSecurityPage, SECURITY_PAGE } from "./audit-scope/table.ts";
+import { AUDIT_PAGE, buildAuditPage } from "./audit-scope/table.ts";
 
 const root = join(import.meta.dirname, "../..");
-writeFileSync(join(root, SECURITY_PAGE), buildSecurityPage(root, SCOPE));
+writeFileSync(join(root, AUDIT_PAGE), buildAuditPage(root, SCOPE));

@@ -29,10 +29,9 @@ export interface DocumentedImport {
   readonly name: string;
 }
 
-/** Returns the text of each user page and example source, by path. The upgrade guide is omitted, because it shows removed names. */
+/** Returns the text of each user page and example source, by path. */
 export function readUserDocs(root: string): ReadonlyMap<string, string> {
-  const exclude = ["**/node_modules", "docs/upgrading.md"];
-  const paths = globSync([...USER_PAGES, EXAMPLE_SOURCES], { cwd: root, exclude });
+  const paths = globSync([...USER_PAGES, EXAMPLE_SOURCES], { cwd: root, exclude: ["**/node_modules"] });
   return new Map(paths.map((path) => [path, readFileSync(join(root, path), "utf8")]));
 }
 

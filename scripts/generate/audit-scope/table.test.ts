@@ -3,10 +3,10 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { type Area, SCOPE } from "./areas.ts";
-import { buildSecurityPage, ROUNDING, SECURITY_PAGE } from "./table.ts";
+import { AUDIT_PAGE, buildAuditPage, ROUNDING } from "./table.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const page = readFileSync(join(root, SECURITY_PAGE), "utf8");
+const page = readFileSync(join(root, AUDIT_PAGE), "utf8");
 
 const COUNT = /(?<=\| )[\d,]+(?= \|)/g;
 const readCounts = (text: string) =>
@@ -14,8 +14,8 @@ const readCounts = (text: string) =>
 
 // A count may be one step off, so that a commit does not fail just because it crosses a rounding boundary.
 test("the table is current, and its line counts are nearly current", () => {
-  const advice = `${SECURITY_PAGE} is out of date; run: npm run generate -- audit-scope`;
-  const current = buildSecurityPage(root, SCOPE);
+  const advice = `${AUDIT_PAGE} is out of date; run: npm run generate -- audit-scope`;
+  const current = buildAuditPage(root, SCOPE);
   expect(page.replace(COUNT, ""), advice).toBe(current.replace(COUNT, ""));
 
   const shown = readCounts(page);
@@ -28,7 +28,8 @@ test("the table is current, and its line counts are nearly current", () => {
 function createRepository(files: Readonly<Record<string, number>>): string {
   const directory = mkdtempSync(join(tmpdir(), "audit-scope-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
-  writeFileSync(join(directory, SECURITY_PAGE), page);
+  mkdirSync(dirname(join(directory, AUDIT_PAGE)), { recursive: true });
+  writeFileSync(join(directory, AUDIT_PAGE), page);
   for (const [file, lines] of Object.entries(files)) {
     mkdirSync(dirname(join(directory, file)), { recursive: true });
     writeFileSync(join(directory, file), "\n".repeat(lines));
@@ -53,9 +54,9 @@ test("a file counts once, for its innermost directory, unless it is a test, gene
     "apps/a/src/locales/de.ts": 1000,
   });
   const areas = [createArea("apps/a/src/keys"), createArea("apps/a")];
-  const text = buildSecurityPage(repository, { areas, omitted: { "apps/a/src/locales": "" } });
+  const text = buildAuditPage(repository, { areas, omitted: { "apps/a/src/locales": "" } });
   expect(readCounts(text)).toEqual([2000, 3000]);
-  expect(text).toContain("(apps/a) (rest)");
+  expect(text).toContain("(../../apps/a) (rest)");
 });
 
 test.each([
@@ -64,5 +65,5 @@ test.each([
   [[], "apps/a/src/main.ts is not classified"],
 ])("a wrong or incomplete scope is rejected (%#)", (areas, message) => {
   const repository = createRepository({ "apps/a/src/main.ts": 1 });
-  expect(() => buildSecurityPage(repository, { areas, omitted: {} })).toThrow(message);
+  expect(() => buildAuditPage(repository, { areas, omitted: {} })).toThrow(message);
 });

@@ -25,7 +25,7 @@ const root = fileURLToPath(new URL("../../..", import.meta.url));
 const { version, commit } = RELEASES.findLast((release) => hasOtherIngestEnclave(release.version))!;
 
 const MC_USER_CAPACITY = "65536";
-const UPGRADE = "../upgrading.md";
+const UPGRADE = "new-enclaves.md";
 const NETWORK = "wallets.json";
 const NODE_NAMES = ["node1", "node2", "node3", "node4"];
 const NODE_URIS = [4711, 4712, 4713, 4714].map((port) => `insecure-mc://localhost:${port}/`);
@@ -95,7 +95,7 @@ test(`an upgrade from release ${version} loses and repeats no payment`, { timeou
   await follow(`${UPGRADE}#check-the-result`, { NETWORK, WATCHER_DB: "watcher" });
 
   for (const INSTANCE of ["ingest4", "ingest3"]) {
-    await follow("fog-recovery.md#simulate-a-microcode-update", { INSTANCE, SEAL: `${INSTANCE}.seal` });
+    await follow("fog-drills.md#simulate-a-microcode-update", { INSTANCE, SEAL: `${INSTANCE}.seal` });
     await follow("sgx.md#ingest-servers", { SERVERS: cluster.join(" ") });
   }
   await follow("sgx.md#consensus-nodes", {
@@ -154,8 +154,8 @@ async function upgradeNodes(deployment: Deployment, waitForPayment: () => Promis
     for (const output of outputs) expect(output).toContain(bytesToHex(ledger.latestBlock().id));
   }
 
-  // A network that has run without fee keys gets the ones that the upgrade guide lists.
-  const feeKeys = readFileSync(join(root, "docs/upgrading.md"), "utf8").match(/MC_FEE_\w+=\w{64}/g) ?? [];
+  // A network that has run without fee keys gets the ones that the changelog lists.
+  const feeKeys = readFileSync(join(root, "CHANGELOG.md"), "utf8").match(/MC_FEE_\w+=\w{64}/g) ?? [];
   await deployment.shell(
     `for FILE in units/*consensus-node@*.env; do grep -q MC_FEE_ $FILE || echo export ${feeKeys.join(" ")} >> $FILE; done`,
   );

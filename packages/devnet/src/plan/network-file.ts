@@ -26,8 +26,7 @@ import { topologyOf } from "./topology.ts";
 export const DEVNET_CHAIN_ID = "local";
 
 /**
- * The version of the data directory's layout. A directory that does not specify a version has version 1
- * (docs/stored-data.md).
+ * The version of the data directory's layout. A directory that does not specify a version has version 1.
  */
 const FORMAT_VERSION = 1;
 

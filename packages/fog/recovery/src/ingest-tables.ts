@@ -1,6 +1,9 @@
 /**
  * The tables that only our ingest servers use. They are not recorded as a migration, because older releases reject a
  * database with an unknown one. Any database may therefore lack them, even one that was restored under a running server.
+ *
+ * The migration command creates them, and so does an ingest server that finds them missing. A server whose role cannot use
+ * them compares only output counts with its ledger, and cannot use `--automatic-failover`.
  */
 import { boolOf, type Queries } from "./sql.ts";
 

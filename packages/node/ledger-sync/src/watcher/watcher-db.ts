@@ -76,6 +76,7 @@ export type Timestamp =
 
 const NO_TIMESTAMP = 2n ** 64n - 1n;
 const URLS_KEY = utf8("tx_source_urls");
+/** The metadata key for the number of leading blocks whose times need no search, as a big-endian 64-bit integer. */
 const TIMED_COUNT_KEY = utf8("timed_block_count");
 
 const signatureCodec: Codec<SourcedSignature> = message<SourcedSignature>("BlockSignatureData", {

@@ -1,6 +1,6 @@
 /**
- * The tar format of a host's backup (docs/stored-data.md). Reading treats an archive as untrusted. One checksum covers
- * every byte, and every directory is marked, so that damage cannot make an archive look like one without that checksum.
+ * The tar format of a host's backup (docs/protocol/stored-formats.md). Reading treats an archive as untrusted. One checksum
+ * covers every byte, and every directory is marked, so that damage cannot make an archive look like one without that checksum.
  */
 import { createHash, hash } from "node:crypto";
 import { readFileSync, statSync } from "node:fs";

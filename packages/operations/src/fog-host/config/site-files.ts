@@ -11,7 +11,8 @@ export function listSiteFiles(directory: string) {
     config: within("fog.toml"),
     /**
      * The description that wallets need. `prepare-upgrade` adds a release's enclaves, and `run` removes earlier ones once no
-     * host or key needs them. Each change gets a later `as_of` date, even on the same day.
+     * host or key needs them. Each change gets a later `as_of` date, even on the same day. Each program's enclaves are
+     * listed from the oldest to the newest.
      */
     wallets: within("wallets.json"),
     /** The description of a network that has no preset. */
@@ -20,7 +21,7 @@ export function listSiteFiles(directory: string) {
     manifests: within("manifests.json"),
     /** The settings that cannot change. */
     identity: within("identity.json"),
-    /** Exists while `init` is creating a new directory. */
+    /** Exists while `init` is creating a new directory. A repeated `init` continues with the keys that it has written. */
     unfinishedInit: within("unfinished-init"),
     /** The secrets from which wallets' tokens are derived. */
     clientSecret: within("client-secret"),
@@ -36,6 +37,10 @@ export function listSiteFiles(directory: string) {
     attestation: within("certificates", "attestation"),
     /** The directory of the sealed ingress keys. */
     keys: within("keys"),
+    /**
+     * Lets the host create the Fog's first ingress key. On PostgreSQL, that also requires a row in `fog_hosts` under the
+     * host's token. `run` deletes the file once a key exists, after which the identity is never rewritten.
+     */
     firstStart: within("keys", "first-start"),
     seal: within("keys", "seal"),
     /** The key with which simulated enclaves seal the ingress keys. */

@@ -27,7 +27,7 @@ const STORED =
 
 const openRecords = () => new SealedStore({ store: memoryStore(), secret: new Uint8Array(32) });
 
-test("a draft has the format of docs/stored-data.md", async () => {
+test("a draft keeps its released format", async () => {
   const records = openRecords();
   await updateDraft(records, identity, "key", () => RECORD);
   expect(bytesToHex((await records.get("chat draft", ID)) ?? new Uint8Array())).toBe(STORED);

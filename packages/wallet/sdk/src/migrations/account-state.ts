@@ -1,4 +1,10 @@
-/** Converts the account states of releases 0.2 to 0.7 when they are read. The next save writes the current format. */
+/**
+ * Converts the account states of releases 0.2 to 0.7 when they are read. The next save writes the current format.
+ *
+ * A conversion in this directory writes only formats that the previous release reads, so that both can share a store. It
+ * is repeated if its write is interrupted. Stores may still have records of the retired kinds `open-payment`, `first sync`
+ * and `receipt message`, which nothing reads, so do not reuse those names.
+ */
 import { DEFAULT_SUBADDRESS } from "@mobilecoin-ts/account";
 import type { BlockCount } from "@mobilecoin-ts/transaction";
 import { ACCOUNT_STATE } from "../account/state/account-records.ts";

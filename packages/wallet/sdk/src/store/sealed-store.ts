@@ -16,7 +16,7 @@ export interface SealedStoreOptions {
 
 export interface StoreDamage {
   readonly kind: string;
-  /** The name under which the damaged bytes are preserved in the store. */
+  /** The name under which the damaged bytes are preserved in the store. That copy is never read, and can be deleted. */
   readonly keptAs: string;
 }
 

@@ -1,4 +1,16 @@
-/** The content of each table. See docs/stored-data.md for the index columns. */
+/**
+ * The content of each table. A row has the primary key (`key`, `account`), a sequence number `seq`, and its encrypted value
+ * in `data`. Its other columns are keyed hashes, except for an invoice's `expiry`. `seq` is not encrypted, and means:
+ *
+ * - `accounts`, `payments`, `withdrawal_queue`, `unclassified`: the order of insertion.
+ * - `addresses`: the subaddress index.
+ * - `deposits`, `withdrawals`, `audit`: the position in the feed or the log. For the last two, it is also the `key`.
+ * - `invoices`: the expiry in Unix seconds plus the offset in `invoice_clock`, followed by a six-digit counter.
+ * - `outputs`: the ledger order, with gaps.
+ * - `logs`: the order of submission, with gaps. Unsubmitted logs are negative.
+ *
+ * Journals, synced states and small settings, such as API keys and webhooks, are in `records`, which is a wallet store.
+ */
 import { type Codec, f, mapped, message } from "@mobilecoin-ts/wire";
 import type { InvoiceRecord } from "../model/engine.ts";
 import { type AccountRecord, accountRecordCodec } from "../model/records/account-record.ts";
@@ -170,9 +182,12 @@ export class Tables {
   readonly withdrawalQueue: Table<QueuedWithdrawal>;
   readonly deposits: Table<StoredDeposit>;
   readonly invoices: Table<InvoiceRecord>;
-  /** At most one row. */
+  /**
+   * At most one row, with the offset that keeps invoice cursors valid if the clock goes back, the latest time that a cursor
+   * has passed, and the random ids by which cursors identify this store and its restores.
+   */
   readonly invoiceClock: Table<LogicalClock>;
-  /** The entries of the audit log, as JSON. */
+  /** The entries of the audit log, as JSON. Approvals and each payment's API key are stored only here. */
   readonly audit: Table<string>;
   /** The transactions, key images and balance checks of migrated accounts. */
   readonly migrated: Table<Uint8Array>;

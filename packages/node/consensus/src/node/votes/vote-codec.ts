@@ -1,4 +1,4 @@
-/** The stored form of a slot's ballots and blocks. See docs/stored-data.md. */
+/** The stored form of a slot's ballots and blocks. See docs/internals/adr/0017-stored-votes.md. */
 import {
   blockCodec,
   blockContentsCodec,

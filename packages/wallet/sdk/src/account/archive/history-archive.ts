@@ -4,6 +4,9 @@
  * Invariant: a chunk is stored under its digest before any account state refers to it, and is never changed or removed.
  * Processes that share a store can therefore divide the same history into different chunks, and can be killed at any
  * time. Each process reads only the chunks that its own state lists.
+ *
+ * If a chunk is lost, the wallet must rescan. A lost list of a chunk's blocks is replaced by reading the chunk, and a lost
+ * key index is rebuilt by the next lookup.
  */
 import { blake2b256, bytesToHex, concat } from "@mobilecoin-ts/crypto";
 import type { BlockIndex } from "@mobilecoin-ts/transaction";

@@ -1,6 +1,11 @@
 /**
  * A gift with a hashed key is never stored where an earlier release would read it as a gift. That release would derive a
- * code from the subaddress's key, which reveals the spend key. docs/stored-data.md describes the stored forms.
+ * code from the subaddress's key, which reveals the spend key. Its record therefore has the change subaddress, and
+ * the top bits of its public key and target key are set, which no valid key has.
+ *
+ * A spent gift is stored with the other spent outputs. An unspent gift is in the state's `gifts`, and also in `unclaimed`
+ * with its real keys. It is only in `unclaimed` if the wallet is view-only or its spend check is pending, and a wallet with
+ * the spend key claims it from there when it opens.
  */
 import { GIFT_CODE_SUBADDRESS, type ViewAccountKey } from "@mobilecoin-ts/account";
 import { Point } from "@mobilecoin-ts/curve";

@@ -14,10 +14,17 @@ export const ACCOUNT_STATE = "account";
  */
 const ISSUED_SUBADDRESSES = "subaddresses";
 
-/** The record kind for the block from which `verifyBlocks` scans. It exists only if the scanned state has nothing from Fog. */
+/**
+ * The record kind for the block from which `verifyBlocks` scans. It exists only if the scanned state has nothing from Fog.
+ * Without it, such a wallet replaces the scanned state with an empty one. A view-only wallet over Fog deletes the record,
+ * because it adds Fog's blocks to that state.
+ */
 export const VERIFIED_START = "verified-start";
 
-/** The record kind for the number of completed recoveries, which orders the states of wallets that share a store. */
+/**
+ * The record kind for the number of completed recoveries, which orders the states of wallets that share a store. If it is
+ * lost, the wallet continues from the count in its synced state.
+ */
 const RECOVERIES = "recoveries";
 
 const recoveriesCodec = message<{ readonly count: bigint }>("Recoveries", { count: f.uint64(1) });

@@ -25,7 +25,8 @@ interface Loaded {
  * Persists payment records in a store that several processes may share. All methods throw the store's errors.
  *
  * Each transaction is stored separately. It is written before a record refers to it, and deleted only after the record
- * has stopped referring to it. A crash can therefore leave an unreachable transaction, but never a missing one.
+ * has stopped referring to it. A crash can therefore leave an unreachable transaction, but never a missing one. If a
+ * transaction is damaged, a finished payment keeps its status, and an open payment is treated like a damaged record.
  */
 export class JournalStore {
   readonly index: JournalIndex;

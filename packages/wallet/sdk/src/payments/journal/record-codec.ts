@@ -22,7 +22,11 @@ import { isCancelled, isOpen, type PaymentState, type PaymentSummary } from "./s
 
 /** The current record version. Older records are converted when they are read. */
 const VERSION = 3;
-/** The version of a record whose cancel request is not in the ledger. A reader that would ignore the request rejects it. */
+/**
+ * The version of a record whose cancel request is not in the ledger. A reader that would ignore the request rejects it. The
+ * record returns to `VERSION` once its payment is paid, cancelled or reopened. A key that is stopped before it has a payment
+ * gets such a record with the state `new` and empty terms, which no index lists.
+ */
 const STOPPED_VERSION = 4;
 
 const VOID_REASONS = [...FAILURES, "discarded", "keyReused", "interrupted"] as const;

@@ -69,7 +69,10 @@ export class RestoreHorizon {
   readonly #horizons: StoredNumbers<string>;
   /** The values with which the horizon was set. They are removed once a later block has been seen. */
   readonly #start: StoredNumbers<"time" | "height" | "lifetime" | "quorum">;
-  /** The fields are described in docs/stored-data.md. */
+  /**
+   * The `count` of restores, and the `longest` lifetime that the store has built. `assumed` is 20,160 in a store that has
+   * not always recorded its lifetimes, until an operator specifies one. `marked` is a restore's lifetime until the first sync.
+   */
   readonly #restores: StoredNumbers<"count" | "longest" | "assumed" | "marked">;
   /** The lowest block count that a quorum has reported to this process, and the time of that report in Unix seconds. */
   #quorum: { readonly height: BlockCount; readonly time: bigint } | undefined;

@@ -1,4 +1,4 @@
-/** The tables, which are the same in SQLite and PostgreSQL. See docs/stored-data.md for their contents. */
+/** The tables, which are the same in SQLite and PostgreSQL. `Tables` describes their contents. */
 import { sql } from "kysely";
 import { z } from "zod";
 import { WalletServiceError } from "../../model/error.ts";
