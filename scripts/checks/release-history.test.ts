@@ -10,7 +10,8 @@ const HISTORY_PAGES = ["CHANGELOG.md", "SECURITY.md"];
 const MINORS = Array.from({ length: RELEASES.length + 1 }, (_, index) => index + 1).join("|");
 /** A number that can be one of our versions. Amounts such as 0.0004 and addresses such as 0.0.0.0 are not. */
 const VERSION = String.raw`(?<![\w.,$-])v?0\.(?:${MINORS})(?:\.\d+)?(?![\w%×]|\.\d)`;
-const UNIT = String.raw`(?:[mµun]?s|seconds?|minutes?|hours?|days?|[kKMGT]i?B|[kM]bit|MOB|eUSD|cores?|CPUs?|times|percent|million|per|%)`;
+const UNIT =
+  "(?:[mµun]?s|seconds?|minutes?|hours?|days?|[kKMGT]i?B|[kM]bit|MOB|eUSD|cores?|CPUs?|times|percent|million|per|%)";
 /** A version that no unit follows, even at the end of a range such as "0.9 to 1.4 s". */
 const RELEASE = String.raw`${VERSION}(?!(?:\s+(?:to|and|or)\s+[\d.]+)?\s*${UNIT}(?!\w))`;
 
