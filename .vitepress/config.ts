@@ -1,8 +1,8 @@
 /** The documentation site. `npm run docs` serves it, and `npm run docs -- build` writes it to dist/docs. */
 import { defineConfigWithTheme } from "vitepress";
 import { escapeVueSyntax, githubSlug, renderDiagrams, rewriteLinks } from "./markdown.ts";
-import { LANDING_PAGE, PAGES, sitePath } from "./pages.ts";
-import { SEARCH_OPTIONS } from "./search.ts";
+import { isReference, LANDING_PAGE, PAGES, sitePath } from "./pages.ts";
+import { serveSearchIndex, writeSearchIndex } from "./search.ts";
 import { SIDEBARS } from "./sidebar.ts";
 import type { ThemeConfig } from "./theme/navigation.ts";
 
@@ -20,8 +20,9 @@ export default defineConfigWithTheme<ThemeConfig>({
   transformPageData(page) {
     // The layout is set here because GitHub would display front matter as a table.
     if (page.filePath === LANDING_PAGE) page.frontmatter.layout = "home";
-    if (page.filePath.startsWith("docs/reference/sdk/")) page.frontmatter.pageClass = "api-reference";
+    if (isReference(page.filePath)) page.frontmatter.pageClass = "api-reference";
   },
+  buildEnd: ({ outDir }) => writeSearchIndex(outDir),
   markdown: {
     theme: { light: "github-light-default", dark: "github-dark-default" },
     // GitHub treats `{…}` as text, not as attributes.
@@ -32,10 +33,10 @@ export default defineConfigWithTheme<ThemeConfig>({
   themeConfig: {
     sidebars: SIDEBARS,
     outline: [2, 3],
-    search: { provider: "local", options: SEARCH_OPTIONS },
   },
   vite: {
-    // Mermaid and the search index are large, but they load on demand.
+    plugins: [serveSearchIndex()],
+    // Mermaid is large, but it loads on demand.
     build: { chunkSizeWarningLimit: 4096 },
     // VitePress uses an esbuild version that does not know the target in tsconfig.json.
     esbuild: { tsconfigRaw: "{}" },

@@ -1,78 +1,103 @@
-/**
- * Ranks the site's search results. A page's title finds that page first, other ordinary words find a guide, and an
- * exact API name finds its reference entry.
- *
- * A name counts as exact if it cannot be an ordinary word: `openWallet`, `wallet.pay` or `pay()`. The index holds each
- * such name as an extra term that matches only a whole query: `#name` for a heading, and `##name` for a table cell,
- * such as a field or an error code. A page's title is such a term too, `###run fog`, in a field of its own.
- */
+/** Builds the site's search index with Pagefind. `theme/search-results.ts` queries it. */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { close, createIndex } from "pagefind";
+import type { Plugin } from "vitepress";
+import { renderGuide } from "../scripts/apps/guide-markdown.ts";
+import { isGuide, isReference, root, sitePath } from "./pages.ts";
+import { ORDERED_PAGES } from "./sidebar.ts";
+import { SEARCH_DIRECTORY } from "./theme/search-results.ts";
 
-/** A heading and the text below it, as VitePress indexes them. */
-export interface IndexedSection {
-  readonly id: string;
-  readonly title: string;
-  /** The headings above it. */
-  readonly titles: readonly string[];
-  readonly text: string;
+/** A possible result: a page, or one entry of the reference. */
+interface SearchRecord {
+  readonly url: string;
+  readonly html: string;
+  /** Pagefind's filters, such as `kind:guide`. */
+  readonly filters: readonly string[];
 }
 
-// VitePress copies the source of the functions in `miniSearch` to the browser, so they cannot use other declarations.
-export const SEARCH_OPTIONS = {
-  miniSearch: {
-    options: {
-      // VitePress passes these options to MiniSearch unchanged, so `fields` replaces its own list.
-      fields: ["title", "titles", "text", "page"],
-      extractField: (section: IndexedSection, field: string) => {
-        if (field !== "page") return section[field as keyof IndexedSection];
-        return section.titles.length === 0 ? section.title : "";
-      },
-      // MiniSearch passes no field for a query.
-      tokenize: (text: string, field?: string): string[] => {
-        const words = text.split(/[\n\r\p{Z}\p{P}]+/u);
-        // Case, punctuation and HTML entities do not distinguish titles.
-        const formatTitle = (title: string) =>
-          `###${title
-            .toLowerCase()
-            .replace(/(&#?\w+;|[^\p{L}\p{N}])+/gu, " ")
-            .trim()}`;
-        if (field === undefined) return [...words, `#${text.trim()}`, `##${text.trim()}`, formatTitle(text)];
-        // A page of the API reference is also found without its suffix.
-        if (field === "page")
-          return text === "" ? [] : [...new Set([text, text.replace(/ \(API\)$/, "")])].map(formatTitle);
+/** Matches a name that is not also an ordinary word, such as `openWallet`, `wallet.pay()`, `max_fee` or `--yes`. */
+const API_NAME = /^[\w-][\w.-]*[A-Z._(-][\w.()-]*$/;
 
-        const listTerms = (marker: string, names: readonly string[]) =>
-          names
-            .filter((name) => /.[A-Z._(]/.test(name))
-            .flatMap((name) => [marker + name, marker + name.toLowerCase()]);
-        // Each table cell is a line of the text.
-        if (field === "text")
-          return [...words, ...listTerms("##", text.match(/(?<=^ ?)\w+(?=\??$)/gm) ?? [])];
-        if (field !== "title" || !/^[\w.]+(\(\))?$/.test(text)) return words;
-        const names = [text, text.replace(/.*\./, "")].flatMap((name) => [name, name.replace("()", "")]);
-        return [...words, ...new Set(listTerms("#", names))];
-      },
-      // Case distinguishes a method such as `maxSpendable` from its result's type, `MaxSpendable`.
-      processTerm: (term: string): string => (term.startsWith("#") ? term : term.toLowerCase()),
+/** Writes the index into a built site. */
+export async function writeSearchIndex(site: string): Promise<void> {
+  for (const [path, content] of await buildSearchIndex()) {
+    const file = join(site, SEARCH_DIRECTORY, path);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, content);
+  }
+}
+
+/** Returns a Vite plugin with which the development server serves an index of the pages as they were at its start. */
+export function serveSearchIndex(): Plugin {
+  return {
+    name: "search-index",
+    async configureServer({ config, middlewares }) {
+      const files = await buildSearchIndex();
+      middlewares.use(config.base + SEARCH_DIRECTORY, (request, response, next) => {
+        const path = (request.url ?? "").slice(1).replace(/\?.*/, "");
+        const content = files.get(path);
+        if (content === undefined) return next();
+        if (path.endsWith(".js")) response.setHeader("Content-Type", "text/javascript");
+        response.end(content);
+      });
     },
-    searchOptions: {
-      prefix: (term: string): boolean => !term.startsWith("#"),
-      fuzzy: (term: string): number | false => (term.startsWith("#") ? false : 0.2),
-      boostDocument: (id: string, term: string): number => {
-        const isApi = id.includes("/docs/reference/sdk/");
-        // If a guide and a page of the API reference share a title, the guide comes first.
-        if (term.startsWith("###")) return isApi ? 10_000 : 100_000;
-        const isAdvanced = /\/api\/tasks\/(worker|low-level)/.test(id);
-        const weight = isAdvanced ? 0.5 : 1;
-        // Other tables mention an error code, but the error page defines it.
-        if (isApi && term.startsWith("##")) return id.includes("/api/errors") ? 90 : 30 * weight;
-        if (isApi && term.startsWith("#")) return 300 * weight;
-        if (isApi) return weight;
-        // The tutorial and the guides for every app come before the guides for one platform.
-        if (/\/docs\/sdk\/(react|browser|phone-sdks|signers)/.test(id)) return 3;
-        if (/\/docs\/sdk\/|\/packages\/wallet\/sdk\//.test(id)) return 4;
-        if (/\/docs\/wallet-service\/|\/packages\/devnet\//.test(id)) return 3;
-        return /\/docs\/(protocol|internals)\/|\/packages\//.test(id) ? 0.3 : 1;
-      },
-    },
-  },
-};
+  };
+}
+
+/** Returns the index's files, by their paths in its directory. @throws Error if Pagefind fails. */
+async function buildSearchIndex(): Promise<ReadonlyMap<string, Uint8Array>> {
+  const records = ORDERED_PAGES.flatMap(listRecords);
+  // The excluded text stands in for a diagram.
+  const { index, errors } = await createIndex({ forceLanguage: "en", excludeSelectors: [".quiet"] });
+  try {
+    if (index === undefined) throw new Error(`cannot create the search index: ${errors.join("; ")}`);
+    const additions = await Promise.all(
+      records.map((record, position) =>
+        index.addHTMLFile({ url: record.url, content: formatDocument(record, position) }),
+      ),
+    );
+    const result = await index.getFiles();
+    const problems = [...additions, result].flatMap((response) => response.errors);
+    if (problems.length > 0) throw new Error(`cannot build the search index: ${problems.join("; ")}`);
+    return new Map(result.files.map(({ path, content }) => [path.replaceAll("\\", "/"), content]));
+  } finally {
+    await close();
+  }
+}
+
+function listRecords(page: string): SearchRecord[] {
+  const url = `/${sitePath(page)
+    .replace(/\/index\.md$/, "/")
+    .replace(/\.md$/, ".html")}`;
+  const html = renderGuide(readFileSync(join(root, page), "utf8")).body;
+  if (!isReference(page)) return [{ url, html, filters: [isGuide(page) ? "kind:guide" : "kind:other"] }];
+
+  return html.split(/(?=<h[23] id=)/).map((entry) => {
+    const anchor = /^<h[23] id="(.*?)"/.exec(entry)?.[1];
+    return {
+      url: anchor === undefined ? url : `${url}#${anchor}`,
+      // Pagefind takes a result's title from its `h1`.
+      html: entry.replace(/^<h[23].*?>(.*?)<\/h[23]>/s, "<h1>$1</h1>"),
+      filters: [
+        "kind:other",
+        ...listNames(entry, /<h[23] .*?<\/h[23]>/gs).map((name) => `entry:${name}`),
+        ...listNames(entry, /<tr>\s*<td>.*?<\/td>/gs).map((name) => `field:${name}`),
+      ],
+    };
+  });
+}
+
+/** Returns the API names in the elements that match `places`. A method also has its short name. */
+function listNames(entry: string, places: RegExp): string[] {
+  const names = (entry.match(places) ?? [])
+    .flatMap((html) => html.replace(/<[^>]*>/g, "").split(/[\s,?]+/))
+    .flatMap((name) => [name, name.replace(/.*\./, "")])
+    .flatMap((name) => [name, name.replace("()", "")]);
+  return [...new Set(names.filter((name) => API_NAME.test(name)))];
+}
+
+function formatDocument({ html, filters }: SearchRecord, position: number): string {
+  const head = filters.map((filter) => `<meta data-pagefind-filter="${filter}">`).join("");
+  return `<html><head>${head}<meta data-pagefind-sort="position:${position}"></head><body>${html}</body></html>`;
+}

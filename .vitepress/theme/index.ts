@@ -3,7 +3,9 @@ import DefaultTheme from "vitepress/theme-without-fonts";
 import { defineComponent, h, onMounted, ref, watch } from "vue";
 import { buildDiagramOptions, MIN_SCALE, readDiagramWidth } from "./diagram-style.ts";
 import { addNavigation } from "./navigation.ts";
+import { SearchBox } from "./search-box.ts";
 import "./theme.css";
+import "./search-box.css";
 import "./landing.css";
 
 let diagramCount = 0;
@@ -33,6 +35,7 @@ const MermaidDiagram = defineComponent({
 
 export default {
   extends: DefaultTheme,
+  Layout: () => h(DefaultTheme.Layout, null, { "nav-bar-content-before": () => h(SearchBox) }),
   enhanceApp({ app, siteData }) {
     app.component("MermaidDiagram", MermaidDiagram);
     siteData.value = { ...siteData.value, themeConfig: addNavigation(siteData.value.themeConfig) };
