@@ -16,7 +16,7 @@ test("the landing page shows the README's current summary, choices, picture and 
 test("a copied link keeps its target", () => {
   const row =
     "| **New** | [a](#limits), [b](docs/overview.md#fog), [c](SECURITY.md), [d](https://example.com/) |";
-  expect(buildLandingPage(landing, readme.replace("| **Try it**", `${row}\n$&`))).toContain(
+  expect(buildLandingPage(landing, readme.replace("| **Build an app**", `${row}\n$&`))).toContain(
     "- **New**\n\n  [a](../README.md#limits), [b](overview.md#fog), [c](../SECURITY.md), [d](https://example.com/)\n",
   );
 });

@@ -2,6 +2,7 @@
 import { linkSection } from "./links.ts";
 import { formatGeneratedPage, formatLink, formatTable } from "./markdown.ts";
 import { CALLS } from "./model.ts";
+import { OTHER_ENTRY_POINTS } from "./other-entry-points.ts";
 import { ENTRY_POINTS, PAGE_GROUPS, type ReferencePage } from "./pages.ts";
 import { EVERYDAY_CALLS } from "./tasks.ts";
 
@@ -13,11 +14,16 @@ export function formatContents(): string {
     ...PAGE_GROUPS.flatMap(({ title, pages }) => [`## ${title}`, pages.map(formatPageItem).join("\n")]),
     "## Entry points",
     "If the client package exports a name, its section lists only that package's entry points. With the full package, import such a name " +
-      "from `mobilecoin-ts` or from the same subpath of `mobilecoin-ts/client`. " +
-      "[Install](../../install.md#entry-points-of-the-full-package) lists the full package's other subpaths.",
+      "from `mobilecoin-ts` or from the same subpath of `mobilecoin-ts/client`.",
     formatTable(
       ["Entry point", "Contents"],
       ENTRY_POINTS.map(({ title, contents }) => [`\`${title}\``, contents]),
+    ),
+    "The full package's other entry points have no pages here. They export only the names that the manual and the linked READMEs show, " +
+      "and the types that their signatures need.",
+    formatTable(
+      ["Entry point", "Contents"],
+      OTHER_ENTRY_POINTS.map(([subpath, contents]) => [`\`mobilecoin-ts/${subpath}\``, contents]),
     ),
   );
 }

@@ -51,11 +51,7 @@ const SERVICE_PAGES = [
 ] as const satisfies readonly ReferencePage[];
 
 const LOW_LEVEL_PAGES = [
-  {
-    path: "tasks/low-level.md",
-    title: "Low-level building blocks",
-    guide: "install.md#entry-points-of-the-full-package",
-  },
+  { path: "tasks/low-level.md", title: "Low-level building blocks" },
   { path: "tasks/low-level-network.md", title: "Low-level network access", guide: "sdk/release.md" },
 ] as const satisfies readonly ReferencePage[];
 
