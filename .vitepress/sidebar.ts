@@ -22,6 +22,9 @@ const PAGES_BY_PATTERN = Map.groupBy(
   (page) => (PATTERNS.includes(page) ? page : PATTERNS.find((pattern) => matchesGlob(page, pattern))),
 );
 
+/** The pages in the order of the sidebars. */
+export const ORDERED_PAGES = PATTERNS.flatMap((pattern) => PAGES_BY_PATTERN.get(pattern) ?? []);
+
 /** Returns a page's title, as the sidebar shows it. */
 function readHeading(page: string): string {
   const heading = /^# (.+)$/m.exec(readFileSync(join(root, page), "utf8"))?.[1] ?? page;
@@ -47,5 +50,6 @@ function buildItems({ entries }: Section): DefaultTheme.SidebarItem[] {
 
 export const SIDEBARS: readonly Sidebar[] = SECTIONS.map((section) => ({
   text: section.title,
+  isUnlisted: section.isUnlisted === true,
   items: buildItems(section),
 }));

@@ -1,8 +1,9 @@
 import type { DefaultTheme } from "vitepress";
 
-/** An entry of the top navigation, with its sidebar. */
+/** A sidebar, which has an entry in the top navigation unless it is unlisted. */
 export interface Sidebar {
   readonly text: string;
+  readonly isUnlisted: boolean;
   readonly items: DefaultTheme.SidebarItem[];
 }
 
@@ -18,9 +19,9 @@ export interface ThemeConfig extends DefaultTheme.Config {
 export function addNavigation(config: ThemeConfig) {
   const nav: DefaultTheme.NavItemWithLink[] = [];
   const sidebar: Record<string, DefaultTheme.SidebarItem[]> = {};
-  for (const { text, items } of config.sidebars) {
+  for (const { text, isUnlisted, items } of config.sidebars) {
     const links = listLinks(items);
-    nav.push({ text, link: links[0]!, activeMatch: `^(${links.join("|")})$` });
+    if (!isUnlisted) nav.push({ text, link: links[0]!, activeMatch: `^(${links.join("|")})$` });
     for (const link of links) sidebar[`${link.replace(/\/$/, "/index")}.md`] = items;
   }
   return { ...config, nav, sidebar };

@@ -165,7 +165,7 @@ export const LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["a stored deposit does not match its block", "a stored payment does not match its block"],
         remedy:
-          "**The service does not start.** Check the network setting, and then [correct your books](../wallet-service/operate.md#an-existing-store) for `txoId` or `logId`.",
+          "**The service does not start.** Check the network setting, and then [correct your books](../wallet-service/without-a-ledger.md#switch-an-existing-store) for `txoId` or `logId`.",
       },
       {
         messages: ["webhook events wait until the service runs without --offline"],
@@ -175,7 +175,7 @@ export const LOG_MESSAGES: readonly LogGroup[] = [
       {
         messages: ["cannot check the stored history until blocks are available"],
         remedy:
-          "The service does not listen until it has [adopted verified blocks](../wallet-service/operate.md#an-existing-store). Check the nodes or archives in `err`.",
+          "The service does not listen until it has [adopted verified blocks](../wallet-service/without-a-ledger.md#switch-an-existing-store). Check the nodes or archives in `err`.",
       },
       {
         messages: ["could not sync an account; retrying", "the network is unreachable; retrying"],
@@ -197,7 +197,7 @@ export const LOG_MESSAGES: readonly LogGroup[] = [
           "the wallet database has lost writes; see: mobilecoin wallet-service accept-lost-writes --help",
         ],
         remedy:
-          "No service starts until you follow [the recovery steps](../wallet-service/backup.md#if-the-database-loses-writes).",
+          "No service starts until you follow [the recovery steps](../wallet-service/standby.md#if-the-database-loses-writes).",
       },
       {
         messages: ["webhook delivery failed"],

@@ -19,7 +19,7 @@ export const walletStandbyAlerts: AlertGroup = {
       lasting: "0m",
       severity: "critical",
       summary: "The wallet database of {{ $labels.instance }} has lost writes, so the service has stopped",
-      todo: "PostgreSQL failed over to a lagging replica or was restored. Follow [the recovery steps](../wallet-service/backup.md#if-the-database-loses-writes).",
+      todo: "PostgreSQL failed over to a lagging replica or was restored. Follow [the recovery steps](../wallet-service/standby.md#if-the-database-loses-writes).",
       example: { 'wallet_service_database_lost_writes{instance="w"}': "1x30" },
     },
     {
@@ -28,7 +28,7 @@ export const walletStandbyAlerts: AlertGroup = {
       lasting: "2m",
       severity: "critical",
       summary: "Every wallet service is a standby, so no deposits are reported and no withdrawals are sent",
-      todo: "Either no service can use the database, or a service that Prometheus does not scrape holds the [lease](../wallet-service/operate.md#on-several-machines). Give each wallet its own Prometheus job, because this alert considers the services of one job.",
+      todo: "Either no service can use the database, or a service that Prometheus does not scrape holds the [lease](../wallet-service/standby.md#on-several-machines). Give each wallet its own Prometheus job, because this alert considers the services of one job.",
       example: {
         'wallet_service_standby{job="w",instance="a"}': "1x30",
         'wallet_service_standby{job="w",instance="b"}': "1x30",

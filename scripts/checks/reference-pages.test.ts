@@ -1,9 +1,12 @@
 /** Checks the committed API reference. `reference.network.test.ts` checks that it matches the code. */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { globSync, readFileSync } from "node:fs";
+import { join, matchesGlob } from "node:path";
 import { expect, test } from "vitest";
 import { githubSlug } from "../../.vitepress/markdown.ts";
 import { root } from "../../.vitepress/pages.ts";
+import { GENERATORS } from "../generate/generators.ts";
+import { GENERATED_PAGE_MARKER } from "../reference/markdown.ts";
+import { OTHER_ENTRY_POINTS } from "../reference/other-entry-points.ts";
 import { ENTRY_POINTS, PAGES } from "../reference/pages.ts";
 import { EVERYDAY_CALLS } from "../reference/tasks.ts";
 import { reportUndescribed } from "../reference/undescribed.ts";
@@ -11,6 +14,26 @@ import { reportUndescribed } from "../reference/undescribed.ts";
 const directory = join(root, "docs/reference/sdk");
 const read = (page: string) => readFileSync(join(directory, page), "utf8");
 const listHeadings = (text: string) => Array.from(text.matchAll(/^#+ (.+)$/gm), ([, title = ""]) => title);
+
+test("docs/reference holds only generated pages", () => {
+  const patterns = GENERATORS.flatMap(({ files }) => files);
+  const isGenerated = (page: string) =>
+    patterns.some((pattern) => matchesGlob(page, pattern)) &&
+    readFileSync(join(root, page), "utf8").includes(GENERATED_PAGE_MARKER);
+  const pages = globSync("docs/reference/**/*.md", { cwd: root });
+  expect(pages.length).toBeGreaterThan(50);
+  expect(pages.filter((page) => !isGenerated(page))).toEqual([]);
+});
+
+test("the contents list every entry point", () => {
+  const list = readFileSync(join(root, "test/integration/public-names.txt"), "utf8");
+  const isListed = (entry: string) =>
+    ENTRY_POINTS.some(({ name }) => name === entry) ||
+    OTHER_ENTRY_POINTS.some(([subpath]) => `${entry}/`.startsWith(`${subpath}/`));
+  const entries = new Set(list.match(/^[\w/-]+(?=: )/gm));
+  expect(entries).toContain("sdk/scan");
+  expect([...entries].filter((entry) => !isListed(entry))).toEqual([]);
+});
 
 test.each(EVERYDAY_CALLS)(
   "%s() is in an outline, with an example that imports from the client package",

@@ -32,14 +32,14 @@ test("every page shows the sidebar that lists it, and highlights only that sideb
   for (const page of LISTED_PAGES) {
     const own = SIDEBARS.find(({ items }) => listLinks(items).includes(buildLink(page)));
     expect(sidebar[`/${sitePath(page)}`], page).toBe(own?.items);
-    expect(listActiveEntries(page), page).toEqual([own?.text]);
+    expect(listActiveEntries(page), page).toEqual(own?.isUnlisted ? [] : [own?.text]);
   }
 });
 
 test.each([
   ["docs/sdk/tutorial.md", "Build an app"],
-  ["packages/fog/view/README.md", "Internals"],
-  ["docs/internals/adr/0002-curve-kernel.md", "Internals"],
+  ["docs/reference/http.md", "Reference"],
+  ["docs/reference/fog-alerts.md", "Fog"],
   ["docs/operators/fog-recovery.md", "Fog"],
   ["docs/install.md", "Start"],
   ["docs/wallet-service/operate.md", "Accept payments"],
@@ -50,10 +50,17 @@ test.each([
   expect(listActiveEntries(page)).toEqual([entry]);
 });
 
+test("the manual's navigation has every guide and reference page, and none of the protocol or the internals", () => {
+  const unlisted = LISTED_PAGES.filter(
+    (page) => page.startsWith("docs/") && listActiveEntries(page).length === 0,
+  );
+  expect(unlisted).toEqual(PAGES.filter((page) => /^docs\/(internals|protocol)\//.test(page)));
+});
+
 test("app developers get the tutorial first, and then the guides from the easiest to the hardest", () => {
   const items = SIDEBARS.find(({ text }) => text === "Build an app")?.items ?? [];
   expect(items[0]).toEqual({ text: "Tutorial", link: "/docs/sdk/tutorial" });
   expect(listLinks(items).slice(1, 7)).toEqual(
-    ["send", "receive", "history", "react", "chat", "bot"].map((name) => `/docs/sdk/${name}`),
+    ["send", "receive", "history", "react", "devnet", "release"].map((name) => `/docs/sdk/${name}`),
   );
 });

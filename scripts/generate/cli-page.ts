@@ -2,7 +2,7 @@
 import { fileURLToPath } from "node:url";
 import type { Command } from "commander";
 import { REFERENCE_COMMANDS } from "../../apps/cli/src/commands/compatibility/reference-commands.ts";
-import { GENERAL_HELP } from "../../apps/cli/src/core/general-help.ts";
+import { GENERAL_HELP, SERVER_RULES } from "../../apps/cli/src/core/general-help.ts";
 import { buildProgram } from "../../apps/cli/src/program.ts";
 import { formatAnchor, formatGeneratedPage, formatTable, joinParagraphs } from "../reference/markdown.ts";
 import { formatCommand, listSubcommands } from "./command-section.ts";
@@ -72,6 +72,8 @@ function formatIndex(entries: readonly Entry[]): string {
     ),
     "## Rules for all commands",
     formatHelpText(GENERAL_HELP, (title) => `### ${title}`),
+    "## Rules for all servers",
+    formatHelpText(SERVER_RULES, (title) => `### ${title}`),
   );
 }
 

@@ -28,16 +28,10 @@ export const GENERATORS: readonly Generator[] = [
     script: "scripts/record-public-names.ts",
     files: ["test/integration/public-names.txt"],
   },
-  { name: "flags", script: "scripts/generate/write-flags-page.ts", files: ["docs/operators/migration.md"] },
-  {
-    name: "ingest-errors",
-    script: "scripts/generate/write-ingest-errors.ts",
-    files: ["docs/operators/fog-alerts.md"],
-  },
   {
     name: "fog-sizing",
     script: "scripts/generate/write-fog-sizing.ts",
-    files: ["docs/operators/fog-configuration.md", "bench/README.md"],
+    files: ["docs/operators/fog-sizing.md"],
   },
   {
     name: "guides",
@@ -51,12 +45,56 @@ export const GENERATORS: readonly Generator[] = [
       "deploy/fog/playbook/first-safe-node.txt",
       "deploy/systemd/*.{service,conf}",
       "deploy/monitoring/**/*.{yaml,json}",
-      "docs/operators/{alerts,fog-alerts}.md",
     ],
   },
   { name: "reference", script: "scripts/reference/main.ts", files: ["docs/reference/sdk/**/*.md"] },
-  { name: "commands", script: "scripts/generate/write-commands-page.ts", files: ["docs/command-line.md"] },
-  { name: "bundle-size", script: "scripts/generate/write-bundle-size.ts", files: ["bench/README.md"] },
+  {
+    name: "http",
+    script: "scripts/generate/write-http-pages.ts",
+    files: ["docs/reference/{http,explorer-http}.md"],
+  },
+  {
+    name: "json-rpc",
+    script: "scripts/generate/write-json-rpc-page.ts",
+    files: ["docs/reference/json-rpc.md"],
+  },
+  {
+    name: "mobilecoind",
+    script: "scripts/generate/write-mobilecoind-page.ts",
+    files: ["docs/reference/mobilecoind.md"],
+  },
+  { name: "cli", script: "scripts/generate/write-cli-page.ts", files: ["docs/reference/cli/*.md"] },
+  {
+    name: "rust-programs",
+    script: "scripts/generate/write-rust-programs-page.ts",
+    files: ["docs/reference/rust-programs.md"],
+  },
+  {
+    name: "fog-settings",
+    script: "scripts/generate/write-fog-settings-page.ts",
+    files: ["docs/reference/fog-settings.md"],
+  },
+  {
+    name: "helm-values",
+    script: "scripts/generate/write-helm-values-page.ts",
+    files: ["docs/reference/helm-values.md"],
+  },
+  {
+    name: "alerts",
+    script: "scripts/generate/write-alerts-page.ts",
+    files: ["docs/reference/{alerts,fog-alerts}.md"],
+  },
+  { name: "metrics", script: "scripts/generate/write-metrics-page.ts", files: ["docs/reference/metrics.md"] },
+  {
+    name: "reference-index",
+    script: "scripts/generate/write-reference-index.ts",
+    files: ["docs/reference/README.md"],
+  },
+  { name: "bundle-size", script: "scripts/generate/write-bundle-size.ts", files: ["docs/performance.md"] },
   { name: "landing", script: "scripts/generate/write-landing-page.ts", files: ["docs/README.md"] },
-  { name: "audit-scope", script: "scripts/generate/write-audit-scope.ts", files: ["SECURITY.md"] },
+  {
+    name: "audit-scope",
+    script: "scripts/generate/write-audit-scope.ts",
+    files: ["docs/internals/audit-scope.md"],
+  },
 ];

@@ -53,3 +53,9 @@ test("a value without a comment is rejected", () => {
     "fog.port has no description",
   );
 });
+
+test("a key in a comment's example is not a value", () => {
+  const page = buildHelmValuesPage("# The labels:\n#\n# ```yaml\n# sgx:\n#   pool: a\n# ```\nlabels: {}\n");
+  expect(page.match(/^## .*/gm)).toEqual(["## `labels`"]);
+  expect(page).toContain("```yaml\nsgx:\n  pool: a\n```");
+});

@@ -10,8 +10,11 @@ export const HELM_VALUES_PAGE = join(ROOT, "docs/reference/helm-values.md");
 
 /** Matches the comment that describes the whole file, which a blank line follows. */
 const OPENING_COMMENT = /^(?:#.*\n)+\n/;
-/** Matches a key without a default, which the file lists in a comment because Helm treats null as a value. */
-const KEY_WITHOUT_DEFAULT = /^( *)# ([a-z]\w*:)$/gm;
+/**
+ * Matches a key without a default, which the file lists in a comment because Helm treats null as a value. An example in
+ * a comment matches as a whole, without groups.
+ */
+const KEY_WITHOUT_DEFAULT = /^ *# ```[\s\S]*?# ```$|^( *)# ([a-z]\w*:)$/gm;
 /** Matches the path of a page of the manual, with an optional anchor. */
 const CITATION = /\bdocs\/([\w/-]+\.md(?:#[\w-]+)?)/g;
 
@@ -29,7 +32,12 @@ interface Entry {
  */
 export function buildHelmValuesPage(text = readFileSync(VALUES_FILE, "utf8")): string {
   const opening = OPENING_COMMENT.exec(text)?.[0] ?? "";
-  const { contents } = parseDocument(text.slice(opening.length).replace(KEY_WITHOUT_DEFAULT, "$1$2 null"));
+  const values = text
+    .slice(opening.length)
+    .replace(KEY_WITHOUT_DEFAULT, (match, indent?: string, key?: string) =>
+      key === undefined ? match : `${indent}${key} null`,
+    );
+  const { contents } = parseDocument(values);
   if (!isMap(contents)) throw new Error("values.yaml: expected a map of values");
 
   return formatGeneratedPage(

@@ -13,12 +13,10 @@ const README = "README.md";
 
 /** The pages for app developers, who may have only the client package. */
 const CLIENT_PAGES = [
-  "docs/{reference,sdk,wallet-service}/*.md",
+  "docs/sdk/*.md",
+  "docs/wallet-service/{accept-payments,access,deposits,exchange,invoices,withdrawals}.md",
   "docs/reference/sdk/{README,errors,tasks/*,service/*}.md",
 ];
-
-/** The pages among them that describe only the full package or the operation of a server. */
-const FULL_PACKAGE_PAGES = ["docs/wallet-service/{backup,migration,operate,shop}.md"];
 
 /** Matches code, which must stay unchanged, or a relative link or image. A link's label may be an image. */
 const CODE_OR_LINK =
@@ -59,8 +57,7 @@ export function collectDocumentation(
     ["**/__pycache__"],
   );
 
-  const sources =
-    client === undefined ? manual : ["LICENSE", ...listFiles(root, CLIENT_PAGES, FULL_PACKAGE_PAGES)];
+  const sources = client === undefined ? manual : ["LICENSE", ...listFiles(root, CLIENT_PAGES)];
   const paths = new Map(sources.map((source) => [source, source]));
   paths.delete(README);
   paths.set(posix.join(client?.folder.replaceAll("\\", "/") ?? "", README), README);

@@ -23,8 +23,10 @@ Exit status:
   1    the command failed; standard error has the reason and a suggested fix
   2    the command line is invalid
   130  the command was stopped with Ctrl-C
-  3+   see the command's help; mint-client exits with a node's MintValidationResultCode
+  3+   see the command's help; mint-client exits with a node's MintValidationResultCode`;
 
+/** The rules for all servers. Only the CLI reference shows them, because most readers of the help run no server. */
+export const SERVER_RULES = `
 Server data:
   - Never run two nodes with one message-signing key or one set of votes: that splits the network.
   - Only one running server may own a ledger, an archive, a watcher's database, an explorer's index,

@@ -52,7 +52,7 @@ function feed(provider: BlockProvider, startBlock = 0n, endBlock = ALL, onAdd?: 
   const calls: string[] = [];
   const added: SpentBlocks[] = [];
   const registry = new MetricsRegistry();
-  const metrics: LedgerMetrics = new OpMetrics(registry, "fog_ledger", "Fog ledger");
+  const metrics: LedgerMetrics = new OpMetrics(registry, "fog_ledger", "Fog ledger", "Gauges");
   const shared = { blocks: { startBlock, endBlock }, metrics, log: silentLogger };
   const status = new StoreStatus({ ...shared, capacity: 10_000, onFatal: () => undefined });
   const running = new KeyImageFeed({

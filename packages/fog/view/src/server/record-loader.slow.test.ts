@@ -36,7 +36,7 @@ async function startIngest(): Promise<TestIngest> {
 function startStore(blocks: BlockRange = ALL_BLOCKS, capacity = 256) {
   const service = new ViewService();
   service.makeRoom(capacity);
-  const metrics: ViewMetrics = new OpMetrics(new MetricsRegistry(), "fog_view", "Fog view");
+  const metrics: ViewMetrics = new OpMetrics(new MetricsRegistry(), "fog_view", "Fog view", "Gauges");
   const shared = { blocks, metrics, log: silentLogger };
   const status = new StoreStatus({ ...shared, capacity, onFatal: () => undefined });
   onTestFinished(() => status[Symbol.dispose]());

@@ -23,7 +23,7 @@ const DELAY_HINT =
 const DELAY_HINT_MS = 3_000;
 
 const STOP_NOTES = `
-It also succeeds if no network is running. Use it in scripts, because npx does not always forward SIGTERM.
+It also succeeds if no network is running. Use it in scripts, because npm does not always forward SIGTERM.
 `;
 
 const MINE_NOTES = `

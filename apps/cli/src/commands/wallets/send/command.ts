@@ -72,7 +72,7 @@ export function addSendCommand(program: Command, context: CommandContext): void 
       examples(
         "mobilecoin send --from devnet-0 --to alice --amount 12.5",
         "mobilecoin send --from alice --to mob:///b58/<code> --amount 1",
-        "mobilecoin send --from alice --to bob --amount 3 --idempotency-key invoice-1042",
+        "mobilecoin send --from alice --to bob --amount 3 --idempotency-key invoice-1042 # a key from your records, because a retry must repeat it",
         "mobilecoin send --network testnet --from alice --to bob --all",
         "mobilecoin send --from shop --to vault --all --reserve 100 --idempotency-key vault-2027-01",
       ),

@@ -1,0 +1,4 @@
+import { writeFileSync } from "node:fs";
+import { buildReferenceIndex, REFERENCE_INDEX } from "./reference-index.ts";
+
+writeFileSync(REFERENCE_INDEX, buildReferenceIndex());
