@@ -23,6 +23,10 @@ export const ledgerDevice = new DeviceAccess({
   connect: () => connectWebHid({ chooser: false }),
 });
 
+/**
+ * Returns whether this browser can reach a Ledger device. If it cannot, a Ledger account from a backup still opens and
+ * receives funds, but cannot check new funds or send.
+ */
 export function hasWebHid(): boolean {
   return browser.hid !== undefined;
 }

@@ -138,7 +138,10 @@ A restored service uses the secrets in its backup, so take a new backup after a 
   );
 }
 
-/** Reads a file of headers. Errors quote neither its text nor its path, in whose place a header may have been pasted. */
+/**
+ * Reads a file of headers. A file keeps their credentials out of the process list and the shell's history. Errors quote
+ * neither its text nor its path, in whose place a header may have been pasted.
+ */
 function readHeaders(path: string): Record<string, string> {
   const reject = (problem: string) => new UserError(`--headers-file ${problem}`, { exitCode: 2 });
   const lines = readTextFile(path, { name: "--headers-file" }).split("\n");
