@@ -31,7 +31,8 @@ export class Session {
 
   /** Disconnects the engine. Pending and future calls reject with an interruption. */
   interrupt(reason: string): void {
-    const advice = "sync, and then check `openPayments` before you repeat it";
+    const advice =
+      "sync, and then check `openPayments`, or `swaps.list()` for an offer, before you repeat it";
     const error = new SdkError(
       "OutcomeUnknown",
       `the call was interrupted (${reason}), so it may have taken effect: ${advice}`,
