@@ -27,7 +27,8 @@ export const REQUEST_ERRORS = {
   Closed: "The service is shutting down, or a resync or removal of the account interrupted a build.",
   Unauthorized: "The API key is missing, unknown or revoked.",
   Forbidden: "The API key does not have permission for this operation.",
-  RateLimited: "The API key has exceeded its rate limit. `data.retry_after_seconds` is the time to wait.",
+  RateLimited:
+    "The API key has exceeded its rate limit. The message states the time to wait. Only a JSON-RPC error also has it in `data.retry_after_seconds`.",
   PayeeNotAllowed: "The API key is not allowed to pay this address.",
   LimitExceeded: "The payment would exceed the API key's spending limit.",
   ApprovalNeeded:

@@ -21,7 +21,7 @@ export interface ServiceOrder {
   readonly changeSubaddress?: bigint;
   /** The transaction fee. Defaults to the network's minimum fee in the payment's token. */
   readonly fee?: Amount;
-  /** The first block that can no longer contain the transaction. Defaults to 50 blocks ahead. */
+  /** The first block that can no longer contain the transaction. Defaults to 50 blocks ahead, or 10,000 if it is unsigned. */
   readonly tombstoneBlock?: BlockIndex;
   /** The maximum value of an input, in smallest units. Coin selection skips outputs that are worth more. */
   readonly maxSpendableValue?: bigint;

@@ -78,7 +78,7 @@ const ERRORS = `A failed request has an \`Error\` as its body. Any route can fai
 \`Overloaded\`, \`Closed\` or \`Internal\`, and each route lists its own errors.
 
 An error's \`code\` is an SDK error code, such as \`InsufficientFunds\`, which has status 400, or one of those below. The JSON-RPC API uses the same codes,
-and only its errors have \`data\`.
+and only its errors have the \`data\` fields below. They are in \`data.facts\` in its response, and in \`data\` in the typed client's error.
 
 | Code | Status | Meaning |
 |---|---|---|

@@ -7,7 +7,7 @@ import type { Tables } from "../../storage/tables.ts";
 import type { AddressOwner } from "./assigned-addresses.ts";
 
 /**
- * Returns the 32 bytes that identify an event. A key succeeds once, but each attempt can fail. Clients refund failures, so
+ * Returns the 32 bytes that identify an event. A key succeeds once, but each attempt can fail. Clients skip repeated ids, so
  * only facts that are fixed when an attempt is built may identify it: a backup can lack its submission or cancellation.
  */
 export function hashEvent(log: LogRecord): Uint8Array {

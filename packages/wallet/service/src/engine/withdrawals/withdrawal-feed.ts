@@ -2,7 +2,8 @@
  * A payment is queued in the transaction that stores its final log, and moves to the feed once its outcome is final, so a
  * crash loses no event. A cursor identifies a set of events, as a deposit cursor does.
  *
- * Clients refund failed withdrawals, so a failure is delivered only if it is still the payment's outcome when it is read.
+ * Clients act on events, so a failure is delivered only if it is still the payment's outcome when it is read. It never
+ * permits a refund, because a retry with its key can still pay.
  */
 import { setImmediate } from "node:timers/promises";
 import { abortable, TaskQueue } from "@mobilecoin-ts/runtime";

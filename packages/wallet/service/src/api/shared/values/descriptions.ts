@@ -114,7 +114,7 @@ export const subaddressIndex = "The address's index within its account, by which
 export const inputTxoIds =
   "The ids of the exact outputs to spend, at most 16. By default, the service selects them.";
 export const tombstoneParameter =
-  "The first block that can no longer contain the transaction. If it is omitted or 0, the transaction expires within 50 blocks. It is lowered to the expiry of any Fog key that the transaction uses, and nodes reject a value more than 20,160 blocks ahead.";
+  "The first block that can no longer contain the transaction. If it is omitted or 0, the transaction expires within 50 blocks, or 10,000 if it is built for offline signing. It is lowered to the expiry of any Fog key that the transaction uses, and nodes reject a value more than 20,160 blocks ahead.";
 export const maxSpendableValue =
   "The value above which an output is not selected as an input, in smallest units. Default: no limit.";
 export const keyParameter =
