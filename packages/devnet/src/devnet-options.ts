@@ -13,7 +13,8 @@ export interface DevnetOptions {
   readonly simulationRoot?: DevelopmentAuthority;
   /**
    * The SIGSTRUCT (`.css`) with the identity that the consensus enclaves report in this run and later runs. Use it with
-   * prebuilt reference binaries that trust that identity. By default, the enclaves report their own measurement.
+   * prebuilt reference binaries that trust that identity, which reference validators also require of their peers. By
+   * default, the enclaves report their own measurement.
    */
   readonly enclaveSigStruct?: Uint8Array;
   /**

@@ -17,7 +17,10 @@ export type Runtime = (typeof RUNTIMES)[number];
 
 const RUN_FLAGS = { bun: ["--no-install"], deno: ["--cached-only", "--allow-net=127.0.0.1,localhost"] };
 
-/** The earliest date with which workerd allows the SDK to compile its WebAssembly at startup. */
+/**
+ * The earliest date with which workerd allows the SDK to compile its WebAssembly at startup. The SDK does not need
+ * `nodejs_compat`.
+ */
 const COMPATIBILITY_DATE = "2025-06-01";
 
 /** The worker listens on loopback and can only connect to loopback. */

@@ -11,7 +11,8 @@ const MAC_LENGTH = 10;
 /**
  * Creates a time-limited password for a service that authenticates clients with a shared secret. The format is
  * `user:seconds:mac`, where the MAC is the first 10 bytes of HMAC-SHA256 over `user:seconds`, in hex (04 section on
- * authentication, 07 section 2.11).
+ * authentication, 07 section 2.11). The token travels in a request header, outside the attested channel, so the host
+ * and any proxy that terminates TLS see the user name.
  * @param secret The 32-byte secret shared with the service.
  * @param unixSeconds The time of issue.
  * @throws WireError `SecretLength`, `UserName`

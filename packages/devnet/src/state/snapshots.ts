@@ -1,7 +1,8 @@
 /**
  * A snapshot is a copy of a stopped network's state files. It exists once its manifest does, and the manifest is written
  * last. A revert records its snapshot before it changes anything, and can be repeated, so the next start completes an
- * interrupted one. A snapshot's name appears only inside its manifest, never in a path.
+ * interrupted one. If only the calling command is interrupted, the network still finishes the snapshot or the revert. A
+ * snapshot's name appears only inside its manifest, never in a path.
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { copyFile, stat } from "node:fs/promises";

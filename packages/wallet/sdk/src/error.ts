@@ -17,7 +17,9 @@ export interface ServiceFailure extends ErrorData {
 export type ClockFailure = {
   /**
    * Set if the server's evidence or certificate is not valid at the local time, so this device's clock may be `behind`
-   * or `ahead`. Ask the user to check the date and time, and then retry.
+   * or `ahead`. Ask the user to check the date and time, and then retry. A server that has not renewed its evidence
+   * also causes `ahead`. Browsers do not reveal why a TLS connection failed, so a server's TLS certificate sets this
+   * field only in Node.js.
    */
   readonly clock?: "behind" | "ahead";
 };

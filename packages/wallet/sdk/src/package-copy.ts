@@ -1,6 +1,7 @@
 /**
- * An app that installs both the client package and the combined package has two copies of the SDK. Plain data and stores
- * pass between them. Keys belong to one copy's curve kernel, so keys and the objects that receive them do not.
+ * An app that installs both the client package and the combined package has two copies of the SDK. Plain data and
+ * stores pass between them, and both use the same format and lock for a `fileStore` directory. Keys belong to one
+ * copy's curve kernel, so keys and the objects that receive them do not.
  */
 import { AccountKey, ViewAccountKey } from "@mobilecoin-ts/account";
 

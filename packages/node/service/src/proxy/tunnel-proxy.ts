@@ -13,14 +13,18 @@ import { openTunnel, type ProxyAddress, parseProxyUrl } from "./tunnel.ts";
  * names. If it fails, requests fail, and nothing connects directly. Unless the URL has a login, each connection gets its
  * own SOCKS login, so that Tor uses separate circuits.
  *
- * It covers only that connection's requests, so send your own with `proxy.fetch(url)`. An HTTP proxy must allow `CONNECT`
- * to every port that you use. Percent-encode special characters in a login. Deno needs `--allow-env`, and `--allow-net` for
- * the proxy.
+ * TLS and attested sessions still end at the destination. Attestation collateral arrives with the evidence, so it needs
+ * no other request, and the only local DNS query is for the proxy's own host name.
+ *
+ * The proxy covers only the requests of the connection that receives it, so send your own with `proxy.fetch(url)`. An
+ * HTTP proxy must allow `CONNECT` to every port that you use. Percent-encode special characters in a login. Deno needs
+ * `--allow-env`, and `--allow-net` for the proxy.
  *
  * Without a proxy, the runtime may apply `HTTP_PROXY`. To reach a devnet on Bun or Deno, then set
  * `NO_PROXY=localhost,127.0.0.1`.
  *
- * @param url `socks5://host:port` or `http://host:port`, optionally with `user:password@` before the host.
+ * @param url `socks5://host:port` or `http://host:port`, optionally with `user:password@` before the host. `socks5h:`
+ * means the same as `socks5:`.
  * @throws ServiceError `Proxy` if the URL is invalid.
  * @example
  * ```ts

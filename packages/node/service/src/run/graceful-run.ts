@@ -19,6 +19,8 @@ export interface GracefulRunOptions {
  * Starts services and runs them until SIGINT or SIGTERM, then closes them in reverse order. A second signal forces an
  * exit. If startup fails, everything already started is closed and the error is rethrown.
  *
+ * Windows terminates a server without a graceful shutdown, which does not harm stored data.
+ *
  * @param start starts the services, and passes each one to `keep` as soon as it is running.
  */
 export async function gracefulRun(

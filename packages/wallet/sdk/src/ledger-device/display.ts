@@ -7,7 +7,10 @@ const FOG_SETTINGS = ["None", "MobileCoin MainNet", "MobileCoin TestNet", "Signa
 
 /** An address as the MobileCoin app displays it. */
 export interface DeviceAddress {
-  /** The choice in the app's Settings ("Fog ID") under which its Address screen shows `shownAs`. */
+  /**
+   * The choice in the app's Settings ("Fog ID") under which its Address screen shows `shownAs`. The app's default is
+   * "MobileCoin MainNet".
+   */
   readonly fogSetting: string;
   /** The printable address that the app shows. */
   readonly shownAs: string;

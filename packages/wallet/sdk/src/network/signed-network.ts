@@ -74,7 +74,7 @@ export interface SignNetworkOptions {
 
 /**
  * Signs a network description and returns the signed file. Installed apps pass this file to `updatedNetwork` to replace
- * their network description.
+ * their network description. To test an update on a devnet, sign the result of `localNetwork`.
  *
  * @throws SdkError `InvalidNetwork` if apps would not be able to parse the file.
  */

@@ -36,7 +36,8 @@ const offersCodec = message<OfferList>("Offers", {
 
 /**
  * Prevents payments from spending the outputs that fund gifts and open offers. Spending such an output would
- * accidentally cancel the gift or offer.
+ * accidentally cancel the gift or offer. Offers and payments are separate records, so two that are stored at the same
+ * instant can still share an output. The ledger then accepts only one of them.
  */
 export class GiftsAndOffers implements Earmarks {
   readonly log: OfferLog;

@@ -9,9 +9,9 @@ export interface EventOptions {
   /** Ends the loop over the events when it aborts. */
   readonly signal?: AbortSignal;
   /**
-   * A fixed interval between network polls, in milliseconds. If it is `Infinity`, the wallet queries the network only
-   * when `sync` is called. By default, the wallet syncs when Fog announces a block, or every five seconds if Fog cannot
-   * do that, and once a minute while the app is hidden.
+   * A fixed interval between network polls, in milliseconds, which also applies while the app is hidden. If it is
+   * `Infinity`, the wallet queries the network only when `sync` is called. By default, the wallet syncs when Fog
+   * announces a block, or every five seconds if Fog cannot do that, and once a minute while the app is hidden.
    */
   readonly pollInterval?: number;
   /** @internal Replaces the page's visibility in the default schedule. */

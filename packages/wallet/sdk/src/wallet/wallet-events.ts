@@ -7,7 +7,10 @@ export type WalletEvent =
   | { readonly type: "snapshot"; readonly snapshot: Snapshot }
   /** A payment's status or transaction changed. */
   | { readonly type: "payment"; readonly payment: Payment }
-  /** A service could not be reached. The wallet keeps retrying. */
+  /**
+   * A sync has failed, usually because a service could not be reached. If the store cannot save newly found outputs,
+   * `error` is the store's, and the snapshot stays at an earlier block. The wallet keeps retrying.
+   */
   | { readonly type: "unreachable"; readonly error: unknown }
   /** A server was marked unhealthy, or recovered. */
   | { readonly type: "endpoint"; readonly uri: string; readonly healthy: boolean }

@@ -18,7 +18,9 @@ interface PhoneGatewayOptions {
 
 /**
  * Serves a devnet's description, its faucet and the calls that wallets make on a single port. The description refers to
- * this server by a relative URL, so it works under whichever address a device uses for this computer.
+ * this server by a relative URL, so it works under whichever address a device uses for this computer. Wallet addresses
+ * stay the same, so a phone can pay the devnet's other wallets. The description is read once, at startup. Admin ports,
+ * the control server and the wallet service stay on loopback.
  *
  * @throws ServiceError `Listen`
  */

@@ -4,7 +4,8 @@
  * response that contradicts a block header, but no header covers the newest outputs, and some connections have no headers.
  * A wallet cannot detect an altered mixin there, so it must not react to an altered input either. It builds the
  * transaction in both cases, and consensus rejects the membership proofs. It does the same if a verified member contradicts
- * its own record of the input, which Fog view could have altered to mark it.
+ * its own record of the input, which Fog view could have altered to mark it. An offer is likewise invalid whichever
+ * member was altered.
  */
 import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { Point } from "@mobilecoin-ts/curve";

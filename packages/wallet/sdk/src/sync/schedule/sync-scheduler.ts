@@ -15,7 +15,8 @@
  * | A payment is pending | Also at the pace of `TrackingPace`, even while the app is hidden |
  *
  * An explicit `sync()` always queries Fog. A scan can find outputs that Fog view never reports, such as a payment without a
- * Fog hint, so two devices can show different balances until the other one runs `recover`.
+ * Fog hint, so two devices can show different balances until the other one runs `recover`. Such scans do not change the
+ * snapshot's `coverage`.
  */
 import { abortable, type Clock, pause } from "@mobilecoin-ts/runtime";
 import type { BlockCount } from "@mobilecoin-ts/transaction";

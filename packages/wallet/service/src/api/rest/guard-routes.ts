@@ -105,7 +105,7 @@ export const GUARD_ROUTES = [
       approve: z
         .boolean()
         .describe(
-          "True to approve the payment, or false to reject it. An approved payment is sent when its request is repeated.",
+          "True to approve the payment, or false to reject it. An approved payment is sent when its request is repeated. Rejecting a rebuild or a pending payment stops that payment, but sends no cancellation, so an earlier transaction can still land. To finish cancelling it, call `cancel_transaction` with `final`.",
         ),
     }),
     response: object({ approval: described(approvalJson, "The request after the decision.") }),
