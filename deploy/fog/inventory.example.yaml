@@ -18,6 +18,7 @@ all:
     ansible_user: root
 
     # Required: your domain, such as `fog.example.com`. It becomes a permanent part of your users' addresses.
+    # If it has a DNS record for each machine and one does not respond, this project's SDK on Node.js tries the other.
     fog_domain:
 
     # Required: the release's package, such as `/home/operator/mobilecoin-ts-VERSION.tgz`.
@@ -33,6 +34,7 @@ all:
     # Recommended for production: the URL of an empty database in a highly available PostgreSQL, with all of its servers.
     # It needs verified TLS and a synchronous standby, and its role must own the database. Without this setting, the playbook
     # installs a database on the first machine, and you must act if that machine fails.
+    # With a managed database, the provider determines how much a restore loses. Amazon RDS, for example, archives WAL every five minutes.
     # fog_database_url: postgres://fog:PASSWORD@db1.internal,db2.internal,db3.internal/fog?sslmode=verify-full&connect_timeout=2
 
     # The CA that issued the certificates of the database's servers, unless Debian trusts it.

@@ -11,9 +11,12 @@
 #
 # Continues on the named machine, `first` or `second`, while the other is down. If the lost machine had the built-in database,
 # the run restores it here. With an external database, run the playbook without this variable once both machines are up.
+# The run also removes the lost host from the database, the load balancer and Prometheus. Its last check uses your domain, which
+# must lead to this machine.
 #   -e fog_continue_on=second
 #
 # Restores the hosts and the built-in database from the backup storage, on blank machines with the lost ones' private addresses.
+# The run also accepts a surviving machine that has no database, which is untested.
 #   -e fog_rebuild=true
 #
 # Confirms that each lost machine is off and cannot restart. A run needs it to restore the built-in database, because two copies

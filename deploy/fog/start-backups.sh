@@ -1,6 +1,7 @@
 #!/bin/sh
 # Turns on continuous backups of Debian 12's default PostgreSQL cluster, restarts it if necessary, and creates a full backup.
 # Run it as root, and again if the storage has been emptied. See deploy/fog/archive.md#archive-continuously.
+# It continues an existing archive, so first move aside one that is damaged, or that a failed restore has left.
 set -eu
 scripts=$(dirname "$0")
 primary=/usr/local/sbin/fog-primary

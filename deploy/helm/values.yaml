@@ -4,7 +4,7 @@
 # Keys and passwords are not values. The chart reads them from ConfigMaps and Secrets that you create, and never changes or deletes
 # those. See docs/operators/kubernetes.md#configure.
 #
-# Disabling a workload keeps its volumes.
+# Disabling a workload keeps its volumes. Object names do not include the release name, so a namespace can hold only one release.
 
 # The network name that servers and clients exchange to confirm that they are on the same chain.
 chainId: practice
@@ -59,7 +59,8 @@ podSecurityContext: {}
 
 # The chart's Ingresses are annotated for the HAProxy ingress controller, which must have configuration snippets enabled. Each
 # controller pod rejects `block_wait` requests to Fog or the gateway while that Service has more than 2,000 open requests, and those
-# wallets poll instead. If you set the controller's `maxconn`, allow at least 12,000.
+# wallets poll instead. If you set the controller's `maxconn`, allow at least 12,000. An Ingress cannot set `timeout-client`, so set it
+# to `239s` in the controller's own ConfigMap.
 #
 # Another controller must provide HTTP/2 to the gRPC servers, and sticky sessions with one cookie for each Service. It must also add
 # HSTS and secure cookies for the gateway, block the explorer's `/metrics`, and limit `block_wait` requests.
@@ -147,7 +148,8 @@ objectStore:
   # external store.
   disk: 512Gi
 
-# A single PostgreSQL server for Fog, with nightly dumps.
+# A single PostgreSQL server for Fog, with nightly dumps. A dump contains no roles, so create Fog's role before you load one into
+# another server. View stores read each record once, when they start, so the data need not fit in memory.
 postgres:
   # Runs the database. Disable it if you do not run Fog, or if the `recovery-database` Secret has the URL of an external database.
   # The chart then creates no backups.

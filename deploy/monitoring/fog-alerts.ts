@@ -367,7 +367,7 @@ export const fogAlerts: AlertGroup = {
       lasting: "2m",
       severity: "warning",
       summary: "An ingest server is not responding to the overseer, so automatic failover is suspended",
-      todo: "The overseer's log identifies the server. Repair it, or remove it from `--ingest-cluster-uris` and restart and [enable the overseer](cli/fog-overseer.md).",
+      todo: "The overseer's log identifies the server. Check that both have the same `MC_ADMIN_TOKEN`, because a server rejects even a status call with a wrong one. Otherwise, repair the server, or remove it from `--ingest-cluster-uris` and restart and [enable the overseer](cli/fog-overseer.md).",
       example: { 'fog_overseer{op="unresponsive_node_count",instance="o"}': "0+12x30" },
     },
   ],

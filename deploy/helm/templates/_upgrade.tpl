@@ -101,7 +101,10 @@ cannot change a field that another tool has set. Both patches therefore only rem
 {{- end }}
 {{- end }}
 
-{{/* Fails if an installed claim or claim template differs from the values. Takes `root`, `owner`, `claim` and `size`. */}}
+{{/*
+Fails if an installed claim or claim template differs from the values. Takes `root`, `owner`, `claim` and `size`.
+To correct a class, the pods must be gone before their claims are deleted, or Kubernetes recreates those with the old class.
+*/}}
 {{- define "mobilecoin.requireSameClaim" -}}
 {{- /* If a template has no class, its claims have the one that was the cluster's default. */}}
 {{- $first := lookup "v1" "PersistentVolumeClaim" .root.Release.Namespace (printf "%s-%s-0" .claim.metadata.name .owner) }}

@@ -1,6 +1,7 @@
 {{- /*
 Denies all incoming connections except those that the deployment needs. Status calls and the object store's internal ports
-are unauthenticated. The policies do not affect probes or `kubectl exec`.
+are unauthenticated. The policies do not affect probes or `kubectl exec`. Only the overseer may reach an ingest server's client
+port, so a command that needs several of them, such as fog-rotate-key, runs outside the cluster with `kubectl port-forward`.
 */ -}}
 {{- $controller := include "mobilecoin.fromNamespace" .Values.ingress.namespace }}
 {{- $monitoring := include "mobilecoin.fromNamespace" .Values.monitoringNamespace }}

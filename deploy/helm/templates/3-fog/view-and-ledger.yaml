@@ -1,6 +1,9 @@
 {{- /*
 Fog view and Fog ledger each consist of wallet-facing routers and one store workload per block range. A replicated store is a
 StatefulSet, which replaces one pod at a time and waits until it is ready. Routers list each of its pods.
+
+A single store shares no machine with a store of the same kind, so its replicas need spare machines while it still runs. Its
+routers have its range in their URI, so an upgrade that adds replicas must leave `fog.shards` unchanged.
 */ -}}
 {{- if .Values.fog.enabled }}
 {{- $fog := .Values.fog }}

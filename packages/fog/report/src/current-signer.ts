@@ -12,7 +12,10 @@ export interface SigningFiles {
   readonly keyFile: string;
 }
 
-/** The signer that a report server uses. It follows renewals of the signing files, and reports the chain's expiry. */
+/**
+ * The signer that a report server uses. It follows renewals of the signing files, and reports the chain's expiry. A renewal
+ * for the existing key replaces only the chain, so the two files match throughout.
+ */
 export class CurrentSigner implements Disposable {
   readonly #parts = new DisposableStack();
   readonly #logger: Logger;

@@ -8,6 +8,7 @@ import type { Findings } from "./findings.ts";
 const READERS = new Set(["fog-report-server", "fog-view", "fog-view-store"]);
 /** The commands that create their own tables. */
 const CREATORS = new Set(["fog-sql-recovery-db-migrations", "wallet-service"]);
+/** Matches a connection string that requests a standby, for which a read-only database is only a warning. */
 const SELECTS_STANDBY = /target_session_attrs\s*=\s*'?(?:read-only|standby)/;
 
 const REPLICATION_POLL_MS = 100;

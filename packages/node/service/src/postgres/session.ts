@@ -8,7 +8,8 @@
  *   looks like this too.
  *
  * A broken idle connection, or the transaction of a client that has vanished, ends after about 15 seconds. A session uses
- * no session state and no named prepared statements, so it works in PgBouncer's session and transaction modes.
+ * no session state and no named prepared statements, so it works in PgBouncer's session and transaction modes. PgBouncer rejects
+ * most startup parameters, so a URL that leads to it must not have `options`.
  */
 import { randomBytes } from "node:crypto";
 import { Socket } from "node:net";

@@ -19,7 +19,7 @@ export const SETTING_DESCRIPTIONS = {
     text: "The public URL. It is part of your users' addresses, so it cannot change once Fog has an ingress key. Phones need the form `fog://HOST`, without a port. For practice without TLS, use `insecure-fog://HOST:PORT`.",
   },
   database: {
-    text: "The connection string of the PostgreSQL database that all hosts share. A public network or a second host requires it. The paths in it follow PostgreSQL's rules, and do not start at the host's directory.",
+    text: "The connection string of the PostgreSQL database that all hosts share, which needs PostgreSQL 12 or later. A public network or a second host requires it. The paths in it follow PostgreSQL's rules, and do not start at the host's directory.",
     default: "an embedded database, for a trial with one host",
   },
   listen: {

@@ -3,7 +3,8 @@
  * every release in one directory, so a host finds the right one by its measurement, even after a restore.
  *
  * After an upgrade, `fog run` runs that release's ingest server next to its own until the old key is finished, and starts it
- * again after a crash or a reboot.
+ * again after a crash or a reboot. No backup contains a release, so a machine that is rebuilt in that time needs the previous
+ * package too.
  */
 import { execFile } from "node:child_process";
 import { readdirSync, realpathSync } from "node:fs";

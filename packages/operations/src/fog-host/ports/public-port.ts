@@ -44,7 +44,8 @@ interface PublicPortOptions
 }
 
 /**
- * Serves reports, Fog view and Fog ledger at one address, as the official phone SDKs require.
+ * Serves reports, Fog view and Fog ledger at one address, as the official phone SDKs require. All of a host's wallet
+ * connections share this process's thread, so a site with more users than one core can serve needs separate servers.
  *
  * @throws ServiceError `Listen`, `TlsFiles`
  */

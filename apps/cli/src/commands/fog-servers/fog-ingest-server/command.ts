@@ -129,7 +129,7 @@ export function addFogIngestServerCommand(program: Command, { terminal }: Comman
     .addOption(
       seconds(
         "--peer-checkup-period <s>",
-        "seconds between peer health checks",
+        "seconds between peer health checks, in which the active server also sends its key to any backup that lacks it",
         "MC_PEER_CHECKUP_PERIOD",
         60,
       ),

@@ -20,6 +20,8 @@ const HELP = `
 Prefer fog-ingest-server --automatic-failover. The overseer does nothing while any server is unreachable, because that
 server might still be scanning or hold the key's only copy.
 
+In a new cluster, enable the overseer last, so that it does not activate a server during the setup.
+
 Run exactly one overseer for a cluster. It stores nothing, and starts disabled after every restart. Control it with
 POST /enable, POST /disable and GET /status. The overseer and both POST routes need the token in $MC_ADMIN_TOKEN.
 

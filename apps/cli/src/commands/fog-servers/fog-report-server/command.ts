@@ -14,6 +14,7 @@ interface ReportServerOptions extends ServerOptions, DatabaseOptions {
 
 /**
  * Adds `mobilecoin fog-report-server`, which publishes the key that senders use to encrypt Fog hints (07 section 2.3).
+ * It has no option to authenticate clients, because every sender needs its reports.
  */
 export function addFogReportServerCommand(program: Command, { terminal }: CommandContext): void {
   const command = addServerOptions(program.command("fog-report-server"), "fogReport")

@@ -42,6 +42,8 @@ Quorum:
   5      4           1            3
   10     7           3            6
 
+An honest peer reports only finalized blocks, so a false block needs a whole quorum of dishonest peers.
+
 Peers that are down do not lower the quorum, so a copy that lists only some validators tolerates fewer outages than
 the network. With --quorum-set, the agreeing peers must also leave too few others to satisfy the set, so a threshold
 of 1 of 3 requires all three.

@@ -52,10 +52,14 @@ Limits:
   Clients   "Temporarily over capacity" while 3,000 values are pending, or 64 MiB of requests wait for the enclave
   Cache     20,000 transactions and 1 GiB, half of which is reserved for those that consensus messages mention
 
-Reference nodes can agree on a block that exceeds the enclave's limit of 256 MiB. The node then downloads it, which
-succeeds only if those nodes form a quorum with it.
+Reference nodes limit only the number of transactions, so they can agree on a block that exceeds the enclave's limit
+of 256 MiB. The node then downloads it, which succeeds only if those nodes form a quorum with it.
+
+Consensus takes several round trips per block, so latency between nodes matters more than bandwidth.
 
 Memory:
+  The node itself needs a few hundred megabytes. The rest of its machine's memory is for an SGX enclave and for
+  caching the ledger, which makes membership proofs much faster.
   Each enclave worker takes about 19 MB. Set --enclave-workers to 0 if several nodes share a machine. On SGX, the
   manifest must reserve the workers (see: mobilecoin enclave manifest --help).
 

@@ -117,7 +117,10 @@ ${examples(
   enclave
     .command("new-root")
     .description("create the development root that all simulated enclaves of a network share")
-    .argument("<folder>", "directory to pass to --development-root; an existing root is kept")
+    .argument(
+      "<folder>",
+      "directory to pass to --development-root, in which an existing root is kept; back it up, because peers reject a regenerated root",
+    )
     .addHelpText("after", examples("mobilecoin enclave new-root attestation"))
     .action(async (folder: string) => {
       const { loadOrCreateDevelopmentAuthority } = await import("@mobilecoin-ts/attestation/files");

@@ -131,6 +131,9 @@ export function addGatewayCommand(program: Command, { terminal }: CommandContext
 The same port serves /health, which does not contact the network. Metrics reveal
 when users pay, so they are served only at /metrics on --admin-listen-uri.
 
+A proxy must preserve the Host header, or browsers that do not send Sec-Fetch-Site
+get status 403. When it stops, the gateway gives running calls five seconds to finish.
+
 A client is an IPv4 address or an IPv6 /64 network, and each gateway process has
 its own limits. A request that exceeds one gets status 429 with Retry-After.
 Requests that wait for the next block count toward the rate limits, but not
