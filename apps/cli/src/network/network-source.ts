@@ -57,7 +57,8 @@ export interface NetworkSource extends Closeable {
 
 /**
  * Opens the block source that the options select: a ledger that the service syncs from archives, a ledger that another
- * process syncs, or by default verified blocks. It trusts Fog only with `noVerifyBlocks`, and never as a fallback.
+ * process syncs, or by default verified blocks. It trusts Fog only with `noVerifyBlocks`, and never as a fallback,
+ * because Fog's operator could then cause an outage in order to be trusted.
  *
  * @throws UserError if the network lacks the servers or archives that the source needs
  */

@@ -4,7 +4,8 @@ const closedPipes = new WeakSet<object>();
 
 /**
  * Discards output once its reader has closed the pipe, as `| head` does, or its terminal has closed. The command
- * continues, so that it finishes a payment and exits with its own status.
+ * continues, so that it finishes a payment and exits with its own status. A command that streams its output, such as
+ * `dump-ledger`, stops early with status 0.
  */
 export function tolerateClosedPipe(stream: Writable): void {
   stream.on("error", (error: NodeJS.ErrnoException) => {

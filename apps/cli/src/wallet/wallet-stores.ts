@@ -22,6 +22,7 @@ const NETWORK_COPY_NAME = /^network-[0-9a-f]{64}\.json$/;
 /**
  * Returns the directory of an account's wallet store on a devnet. The name is derived from the ledger's first output and
  * the last revert, so that a wallet never reuses old outputs and payments after a devnet is reset or reverted.
+ * Restoring the nodes' ledgers from a backup changes neither, so the user must then delete the devnet's stores.
  */
 export function devnetStoreDirectory(
   dataDir: string,

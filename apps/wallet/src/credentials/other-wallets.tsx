@@ -8,6 +8,8 @@ import { messages } from "./messages.ts";
  * has a different report server and authority (signalapp/Signal-Android, Wallet.java and MobileCoinMainNetConfig.java;
  * signalapp/Signal-iOS, MobileCoinAPI+Configuration.swift). The desktop wallet imports a mnemonic or 64 hex digits of
  * root entropy, and uses Fog only on request (mobilecoinofficial/desktop-wallet, AuthPage.presenter.tsx).
+ *
+ * Older Signal releases used Signal's own view server, so a payment from that time may need a recovery scan.
  */
 export function OtherWallets() {
   const text = messages.otherWallets;

@@ -8,7 +8,10 @@ export interface NotifierOptions {
   readonly showSystemNotification: (payments: readonly HistoryEntry[]) => void;
 }
 
-/** Announces each payment with one toast and, if no tab has shown it yet, at most one system notification. */
+/**
+ * Announces each payment with one toast and, if no tab has shown it yet, at most one system notification. A hidden page
+ * syncs only once a minute, so its notification can be that late.
+ */
 export class PaymentNotifier {
   readonly #options: NotifierOptions;
   /** The payments whose toast is waiting for the page to become visible, newest first. */

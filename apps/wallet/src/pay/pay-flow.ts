@@ -22,7 +22,10 @@ export interface Order extends Omit<Draft, keyof AmountEntry> {
   readonly id: string;
   /** The amount in smallest units. */
   readonly amount: bigint;
-  /** Whether the review opened straight from a request, so that the user has not seen the amount page. */
+  /**
+   * Whether the review opened straight from a request, so that the user has not seen the amount page. A request with an
+   * amount does that, unless the account lacks the funds, must merge them first, or may not contact the recipient's Fog.
+   */
   readonly isDirect?: boolean;
 }
 

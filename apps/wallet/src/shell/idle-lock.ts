@@ -18,8 +18,8 @@ const CHECK_INTERVAL_MS = 5_000;
 const SHARE_INTERVAL_MS = 1_000;
 
 /**
- * Locks the wallet after a period of inactivity in all tabs, including time spent asleep. Returns a function that stops
- * monitoring.
+ * Locks the wallet after a period of inactivity in all tabs, including time spent asleep. Locking also stops
+ * notifications and a running scan. Returns a function that stops monitoring.
  */
 export function lockWhenIdle({
   limitMs,

@@ -69,7 +69,10 @@ export function paymentSpend(spender: Spender, order: PaymentOrder): Spend {
   };
 }
 
-/** Returns the spend that cancels a payment which may still be confirmed. It is a payment of 0 to the account itself. */
+/**
+ * Returns the spend that cancels a payment which may still be confirmed. It is a payment of 0 to the account itself, so
+ * the password threshold counts it as 0.
+ */
 export function cancelPaymentSpend(
   { wallet, payments, device }: Omit<Spender, "notes">,
   { id, tokenId }: Pick<PagePayment, "id" | "tokenId">,

@@ -10,7 +10,10 @@ export interface FailedScan {
   readonly error: unknown;
 }
 
-/** Describes the scans that cannot continue, and logs each account and block once, however often it is retried. */
+/**
+ * Describes the scans that cannot continue, and logs each account and block once, however often it is retried. A
+ * `reason` does not name its account, because `/health` serves it without an API key.
+ */
 export class StalledScans {
   readonly #logger: Logger;
   #logged = new Map<string, bigint>();

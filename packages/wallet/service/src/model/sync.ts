@@ -42,6 +42,11 @@ export interface SyncStatus {
   /**
    * Whether the service is ready to receive traffic. Unlike `isSynced`, this stays true during the few seconds needed
    * to process a new block.
+   *
+   * It becomes true once the service has caught up. It is then false only while the network is unreachable, the ledger
+   * sync is stalled, the store is unwritable or belongs to another chain, an account is being imported or rescanned, or
+   * the service is more than 10 blocks behind. An unscanned block or a failing account makes it false after 5 seconds.
+   * A background scan does not affect it, even if that scan is stalled.
    */
   readonly isReady: boolean;
   /** @internal Whether the service would be ready without the accounts that are in a long scan. Default: `isReady`. */

@@ -93,7 +93,7 @@ export function addMobilecoindCommand(program: Command, { terminal }: CommandCon
     .addOption(
       new Option(
         "--listen-uri <uri>",
-        "URI to serve the API on; clients send the key in MC_API_KEY as x-api-key",
+        "URI to serve the API on; clients send the key in MC_API_KEY as x-api-key (default: no API, so no key is needed)",
       )
         .env("MC_LISTEN_URI")
         .argParser(uriOf("mobilecoind")),

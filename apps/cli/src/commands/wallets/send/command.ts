@@ -10,6 +10,8 @@ const SEND_HELP = `
 Outside a devnet, the command shows the payment and asks for confirmation, and never pays a higher fee than it
 showed. Once you confirm, it also resubmits the account's other pending payments.
 
+If --to names an encrypted account, the command needs its passphrase too, which detects an edited address.
+
 Retries:
   Repeat the command with the same key. It resumes a pending payment, and exits with status 0 if the key is
   already paid. It sends nothing and exits with status 1 if the key was cancelled, or was used with another

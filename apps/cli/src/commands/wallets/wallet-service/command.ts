@@ -42,6 +42,8 @@ For restricted keys, see: mobilecoin wallet-service new-key --help
 The network is the first of these that is set: --network, MC_NETWORK (unless it names a consensus node's peer file),
 a --chain-id of main, test or local, or a --peer in the domain of a public network's nodes.
 
+MC_VERIFY_BLOCKS=false does not make the service trust Fog. Only --no-verify-blocks or its own variable does.
+
 If one of mobilecoind's default ports is in use, the service runs without that API until it restarts. It stops instead if
 you specified the port, or if the wallet has monitors, whose clients would reach another wallet.
 

@@ -13,6 +13,7 @@ interface PassphraseOptions extends StoreOptions {
 const LIFETIME_HELP = `
 Pass --transaction-lifetime if a client first used a later tombstone_block, or first built an unsigned transaction (10000
 blocks), after the backup. The network's limit is 20160. A value above 0 is stored, so later restores do not need it again.
+If the store is too old to have a complete record, pass your clients' longest lifetime, usually 50, to shorten the wait.
 Pass 0 only if the service was stopped before the backup, never started again, and was not in doubt after an earlier restore.
 `;
 
@@ -34,6 +35,10 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
       .addOption(databaseUrlOption());
   add("backup", "back up the wallet store to one encrypted file, even while the service is running")
     .argument("<file>", "backup file; an existing file is replaced only once the new backup is complete")
+    .addHelpText(
+      "after",
+      "\nNeither backup nor restore needs the passphrase, but the restored service does.\n",
+    )
     .action(async (file: string, _options: unknown, command: Command) => {
       const { backUpWalletService } = await import("@mobilecoin-ts/wallet-service");
       const location = storeLocationOf(command.optsWithGlobals<StoreOptions>());

@@ -60,6 +60,7 @@ const allow = (source: string) => `'sha256-${createHash("sha256").update(source)
 
 /**
  * Serves each invoice's checkout page at `/ID`. The server needs no API key, and has no route that lists or changes anything.
+ * Unlike the API's routes, it ignores unknown query parameters, and it reads no request body.
  *
  * @throws ServiceError `Listen`, or WalletServiceError `InvalidArgument` if a URL is invalid.
  */

@@ -28,7 +28,10 @@ function describeProblem(status: SyncStatus, failure: HealthProblem | undefined)
 }
 
 export interface StatusSources {
-  /** The health of the ledger sync, if the service runs one. It names the cause, so it replaces the engine's own view. */
+  /**
+   * The health of the ledger sync, if the service runs one. It names the cause, so it replaces the engine's own view.
+   * Over Fog, or with a ledger that another process syncs, the only network-related cause is `unreachable`.
+   */
   readonly syncStall?: (() => HealthProblem | undefined) | undefined;
   /**
    * Returns the reason why the lease on the database is not being renewed. The engine's status omits it, because calls

@@ -23,7 +23,7 @@ const accountStatus = (name: "get_account_status" | "get_balance", summary: stri
     summary,
     details: [
       "With verified blocks, a late address, invoice or key image starts a background scan from the block of its first output, and `coverage.recovery` reports the progress. Each account has one such scan, which later requests join and which survives a restart. The old deposit is listed immediately, but its funds are `unverified`, or pending in v1, until the scan has checked them. Meanwhile, statements and payments that need those funds fail with the retryable error `NotSynced`.",
-      "`backup_only_per_token` counts funds until their move is in the ledger, whether or not moves are enabled. If there are none, it is `{}`, or absent if the service has a ledger. After a restore, it is complete only once the missing invoices are recreated. Until then, a block scan reports their payments without memos as `orphaned`.",
+      "`backup_only_per_token` counts funds until their move is in the ledger, whether or not moves are enabled. If there are none, it is `{}`, or absent if the service has a ledger, because some full-service clients reject unknown fields. After a restore, it is complete only once the missing invoices are recreated. Until then, a block scan reports their payments without memos as `orphaned`.",
     ],
     differences: ["`coverage`, `stalled_scan` and `backup_only_per_token` are additions."],
     params: { accountId: take.code.describe(about.accountId) },

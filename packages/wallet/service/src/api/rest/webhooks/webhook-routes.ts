@@ -57,7 +57,7 @@ export const WEBHOOK_ROUTES = [
       headers: customHeaders
         .nullish()
         .describe(
-          "Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, which must use HTTPS unless `allow_private` is set. They are stored encrypted, are part of backups, and cannot be retrieved later. They can have 8,000 characters of printable ASCII in total. Headers that the service controls, such as `Host`, `Content-*` and `Webhook-*`, are rejected.",
+          "Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, which must use HTTPS unless `allow_private` is set. They are stored encrypted, are part of backups, and appear in no response, error, log or audit entry. They can have 8,000 characters of printable ASCII in total. Headers that the service controls, such as `Host`, `Content-*` and `Webhook-*`, are rejected.",
         ),
       after: z
         .string()

@@ -51,7 +51,8 @@ const unspentCodec: Codec<UnspentTxOut> = message("UnspentTxOut", {
 });
 
 /**
- * Reads the database of mobilecoind, which must not be running.
+ * Reads the database of mobilecoind, which must not be running. mobilecoind does not store transactions, so its pending
+ * payments cannot be resubmitted, and either land or expire.
  *
  * @param directory The directory that `--mobilecoind-db` specifies.
  * @param password The 32 bytes that `UnlockDb` takes, if the database is encrypted.
