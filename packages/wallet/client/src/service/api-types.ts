@@ -233,7 +233,7 @@ export interface Methods {
        */
       fee_token_id?: string | number | bigint;
       /**
-       * The first block that can no longer contain the transaction. If it is omitted or 0, the transaction expires within 50 blocks. It is lowered to the expiry of any Fog key that the transaction uses, and nodes reject a value more than 20,160 blocks ahead.
+       * The first block that can no longer contain the transaction. If it is omitted or 0, the transaction expires within 50 blocks, or 10,000 if it is built for offline signing. It is lowered to the expiry of any Fog key that the transaction uses, and nodes reject a value more than 20,160 blocks ahead.
        */
       tombstone_block?: string | number | bigint;
       /**
@@ -1032,7 +1032,7 @@ export interface Routes {
        */
       id: number;
       /**
-       * True to approve the payment, or false to reject it. An approved payment is sent when its request is repeated.
+       * True to approve the payment, or false to reject it. An approved payment is sent when its request is repeated. Rejecting a rebuild or a pending payment stops that payment, but sends no cancellation, so an earlier transaction can still land. To finish cancelling it, call `cancel_transaction` with `final`.
        */
       approve: boolean;
     };
@@ -1448,7 +1448,7 @@ export interface Routes {
        */
       redirects?: number;
       /**
-       * Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, which must use HTTPS unless `allow_private` is set. They are stored encrypted, are part of backups, and cannot be retrieved later. They can have 8,000 characters of printable ASCII in total. Headers that the service controls, such as `Host`, `Content-*` and `Webhook-*`, are rejected.
+       * Up to 20 headers that the receiver requires, such as `Authorization`. They are sent only to the origin of `url`, which must use HTTPS unless `allow_private` is set. They are stored encrypted, are part of backups, and appear in no response, error, log or audit entry. They can have 8,000 characters of printable ASCII in total. Headers that the service controls, such as `Host`, `Content-*` and `Webhook-*`, are rejected.
        */
       headers?: {
         [k: string]: string;
