@@ -74,6 +74,7 @@ export const SECTIONS: readonly Section[] = [
           "docs/sdk/server-wallets.md",
           "docs/sdk/deposit-addresses.md",
           "docs/sdk/receipts.md",
+          "docs/sdk/proxy.md",
           "docs/sdk/*.md",
           "packages/devnet/README.md",
         ],

@@ -50,12 +50,13 @@ const CONTINUOUS_GUIDES: Readonly<Record<string, readonly string[]>> = {
 /** The guides whose examples run in other tests. */
 const SEPARATELY_TESTED = [TUTORIAL, "docs/sdk/react.md"];
 
+/** This guide runs last, because `useProxy` would redirect the requests of every later program. */
+const LAST_GUIDE = "docs/sdk/proxy.md";
+
 /** The sections whose examples cannot run with the others, by page. */
 const OMITTED_SECTIONS: Readonly<Record<string, string>> = {
   // Its example restarts a network twice, so devnet-controls.long.test.ts runs it.
   "docs/sdk/devnet.md": "Mining, snapshots and reverts",
-  // Its examples need Tor, and `useProxy` would redirect the requests of every later program.
-  "docs/sdk/release.md": "Proxies and Tor",
 };
 
 const readPage = (page: string) => readFileSync(join(root, page), "utf8");
@@ -91,7 +92,7 @@ export function listPrograms(): Program[] {
   const guides = globSync("docs/sdk/*.md", { cwd: root })
     .map((page) => page.replaceAll("\\", "/"))
     .filter((page) => !SEPARATELY_TESTED.includes(page) && readCodeBlocks(page).length > 0)
-    .sort()
+    .sort((a, b) => Number(a === LAST_GUIDE) - Number(b === LAST_GUIDE) || a.localeCompare(b))
     .flatMap((page) => {
       const cleanup = CONTINUOUS_GUIDES[page]?.map((wallet) => `await ${wallet}.close();`);
       if (cleanup === undefined) return splitPage(page);

@@ -62,7 +62,7 @@ export async function moveToBasePort(plan: NetworkPlan, basePort: number): Promi
     if (await isFree(port)) continue;
     throw new DevnetError(
       "PortTaken",
-      `port ${port} is in use, and the network needs ports ${basePort} to ${ports.at(-1)}; stop the process that uses it, or choose another --base-port`,
+      `port ${port} is in use, and the network needs ports ${basePort} to ${ports.at(-1)}; stop the process that uses it, or choose another --base-port below 32768, because outgoing connections take higher ports`,
     );
   }
 

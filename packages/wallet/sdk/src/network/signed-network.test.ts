@@ -70,3 +70,8 @@ test("does not sign a network that apps could not parse", () => {
   );
   expect(() => signNetwork(NEWER, { privateKeys, expires: "soon" })).toThrow("expires is not a date");
 });
+
+test("a missing file is rejected with the remedy", () => {
+  // @ts-expect-error Only the worker and React Native entry points have a stored file to fall back on.
+  expect(() => updatedNetwork(mainnet, undefined, PINNED)).toThrow("without a file, use the network itself");
+});

@@ -166,6 +166,10 @@ export function updatedNetwork(
   // Ignoring this option would leave the caller without protection against a replayed file.
   if (readField(options, "store") !== undefined)
     throw new TypeError("the store option requires updatedNetwork from the worker or React Native entry");
+  if (typeof signedFile !== "string")
+    throw new TypeError(
+      `expected the signed file's text, got ${typeof signedFile}; without a file, use the network itself`,
+    );
   const { time = new Date() } = checkOptions("updatedNetwork", options, { time: "date" });
   const { network: replacement, expires } = verifySignedNetwork(network, signedFile, keys);
   if (expires < time.toISOString().slice(0, 10)) {
