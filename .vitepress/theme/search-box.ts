@@ -24,7 +24,7 @@ export const SearchBox = defineComponent(() => {
       const found = await current;
       if (current !== latest) return;
       results.value = found;
-      status.value = found.length === 0 && query.trim() !== "" ? "No page contains all of these words." : "";
+      status.value = found.length === 0 && query.trim() !== "" ? "No page matches. Try fewer words." : "";
     } catch {
       status.value = "The search index could not be loaded. Reload the page.";
     }

@@ -1,4 +1,4 @@
-/** Queries the site's search index. Pagefind stems the words, and returns only results that contain all of them. */
+/** Queries the site's search index. Pagefind stems the words, and finds the results that contain all of them. */
 
 /** The index's directory on the site. */
 export const SEARCH_DIRECTORY = "pagefind/";
@@ -13,6 +13,7 @@ const GUIDE_WEIGHT = 3;
 const RANKING = { pageLength: 0.1, termSimilarity: 9 };
 
 const MAX_RESULTS = 15;
+const MAX_TYPED_WORDS = 8;
 
 export interface SearchResult {
   readonly url: string;
@@ -38,18 +39,31 @@ export interface Pagefind {
   search(text: string, query: Query): Promise<{ results: Match[] }>;
 }
 
-/** Returns the best results. If the text is exactly an API name, the entries that define it come first, in the reference's order. */
+/**
+ * Returns the best results. If the text is exactly an API name, the entries that define it come first, in the reference's
+ * order. A guide that lacks one of the words is also listed, but without its weight.
+ */
 export async function search(pagefind: Pagefind, text: string): Promise<SearchResult[]> {
   await pagefind.options({ ranking: RANKING });
-  const find = async (query: Query) => (await pagefind.search(text, query)).results;
-  const [entries, fields, guides, others] = await Promise.all([
+  const find = async (query: Query, words = text) => (await pagefind.search(words, query)).results;
+  const [entries, fields, guides, others, ...partial] = await Promise.all([
     find({ filters: { entry: text.trim() }, sort: { position: "asc" } }),
     find({ filters: { field: text.trim() }, sort: { position: "asc" } }),
     find({ filters: { kind: "guide" } }),
     find({ filters: { kind: "other" } }),
+    ...omitEachWord(text).map((words) => find({ filters: { kind: "guide" } }, words)),
   ]);
   const weighted = guides.map((match) => ({ ...match, score: match.score * GUIDE_WEIGHT }));
-  const ranked = [...weighted, ...others].sort((a, b) => b.score - a.score);
-  const matches = new Map([...entries, ...fields, ...ranked].map((match) => [match.id, match]));
-  return Promise.all([...matches.values()].slice(0, MAX_RESULTS).map((match) => match.data()));
+  const ranked = [...weighted, ...others, ...partial.flat()].sort((a, b) => b.score - a.score);
+  const matches = [...entries, ...fields, ...ranked].filter(
+    ({ id }, position, all) => all.findIndex((match) => match.id === id) === position,
+  );
+  return Promise.all(matches.slice(0, MAX_RESULTS).map((match) => match.data()));
+}
+
+/** Returns the text once without each of its words, or nothing if it is a single word or a pasted message. */
+function omitEachWord(text: string): string[] {
+  const words = text.trim().split(/\s+/);
+  if (words.length < 2 || words.length > MAX_TYPED_WORDS) return [];
+  return words.map((_, position) => words.toSpliced(position, 1).join(" "));
 }

@@ -64,9 +64,10 @@ test("every guide's title lists it among the first three results", async () => {
   expect(missed).toEqual([]);
 }, 120_000);
 
-test("a result contains every word", async () => {
-  expect(await findUrls("containers")).toContain("/docs/operators/containers.html");
-  expect(await findUrls("containers useBalance")).not.toContain("/docs/operators/containers.html");
+test("a guide that lacks one word is still found, but not if it lacks two", async () => {
+  const guide = "/docs/operators/containers.html";
+  expect(await findUrls("containers useBalance")).toContain(guide);
+  expect(await findUrls("containers useBalance maxSpendable")).not.toContain(guide);
 });
 
 test.each([
