@@ -107,6 +107,7 @@ describe("full-service's options", () => {
   test.for([
     [["--peer", "insecure-mc://127.0.0.1:1/"], "cannot be used with --peer"],
     [["--deposits-webhook-url", "http://127.0.0.1:1/"], "cannot be used with --deposits-webhook-url"],
+    [["--output-pool", "0:64:100000000000000"], "cannot be used with --output-pool"],
     [["--validator", "insecure-validator://127.0.0.1:1/"], "--validator (MC_VALIDATOR) is not supported"],
     [["--t3-api-key", "key"], "must be used together"],
     [["--wallet-db", import.meta.filename], "pass --take-over"],

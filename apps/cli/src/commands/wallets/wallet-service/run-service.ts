@@ -330,6 +330,7 @@ export function conflictOf(options: WalletServiceOptions): string | undefined {
     "--t3-uri (T3_URI)": t3Uri,
     "--deposits-webhook-url (MC_DEPOSITS_WEBHOOK_URL)": options.depositsWebhookUrl || undefined,
     "--merge": options.merge,
+    "--output-pool": options.outputPool,
     "--move-invoice-funds (MC_MOVE_INVOICE_FUNDS)": options.moveInvoiceFunds,
     "--move-invoice-funds-after (MC_MOVE_INVOICE_FUNDS_AFTER)": options.moveInvoiceFundsAfter,
   }).find(([, value]) => value !== undefined);
