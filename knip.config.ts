@@ -61,6 +61,7 @@ const config: KnipConfig = {
         "test/simulations/kill/append-blocks.ts",
         "test/simulations/hostile/node-process.ts",
         "test/simulations/hostile/responses/client-process.ts",
+        ".vitepress/{config,theme/index}.ts",
         "deploy/write.ts",
         "deploy/container/health.mjs",
         "bench/main.ts",
@@ -84,6 +85,7 @@ const config: KnipConfig = {
         "!test/testkit/react-native/test-apps/**",
         "bench/**/*.ts",
         "deploy/**/*.{ts,mjs}",
+        ".vitepress/**/*.ts",
       ],
       // The SDK declares whatwg-url-minimum. The packaging script only reads its license.
       ignoreDependencies: ["@biomejs/biome", "preact", "whatwg-url-minimum", ...Object.keys(dependencies)],

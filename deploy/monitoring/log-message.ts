@@ -1,5 +1,5 @@
 /** The remedy for warnings and errors that have one cause. Prefer a message that states its own fix, which needs no entry. */
-export interface LogEntry {
+interface LogEntry {
   /** The start of each message. An ellipsis stands for a part that varies. */
   readonly messages: readonly string[];
   /** The meaning and the response, in Markdown. Links are relative to `docs/reference`. */
