@@ -492,4 +492,25 @@ describe.skipIf(!hasPostgres())("ingest with leases", () => {
     site.pay(plain);
     await site.expectPayments();
   });
+
+  test("a role that cannot advance the sequences publishes no key until it gets that privilege", async () => {
+    await using site = await createSite();
+    const role = `${site.name}limited`;
+    await runSql(
+      site.name,
+      `CREATE ROLE ${role} LOGIN`,
+      `GRANT USAGE ON ALL SEQUENCES IN SCHEMA public TO ${role}`,
+      `GRANT UPDATE ON user_events_id_seq TO ${role}`,
+      `GRANT ALL ON ALL TABLES IN SCHEMA public TO ${role}`,
+    );
+    const server = await site.start("a", { database: site.connect(role) });
+    await expect(server.client.activate()).rejects.toThrow("grant it UPDATE on user_events_id_seq");
+    // The key is registered, but an expiry of 0 means that no report has promised to scan with it.
+    expect(await site.database.ingressKeyRecords()).toMatchObject([{ publicKeyExpiry: 0n }]);
+
+    await runSql(site.name, `GRANT UPDATE ON ALL SEQUENCES IN SCHEMA public TO ${role}`);
+    await server.client.activate();
+    site.pay(server);
+    await site.expectPayments();
+  });
 });

@@ -19,6 +19,7 @@ import {
   releaseLease,
   requireLeaseTables,
 } from "./leases.ts";
+import { requireSequenceAccess } from "./next-id.ts";
 import type { Sql } from "./sql.ts";
 
 /** The time for which a key's activity is watched. It spans three heartbeats. */
@@ -48,10 +49,12 @@ export class IngestCoordination {
    * any lease, and prevents takeovers.
    *
    * @throws KeyChangeError
+   * @throws RecoveryError `Schema` if the role lacks a privilege that scanning needs.
    */
   async claimKey(claim: KeyClaim): Promise<Lease | undefined> {
     let lease: Lease | undefined;
     await this.#sql.transaction(async (queries) => {
+      await requireSequenceAccess(queries);
       if (claim.usesLease) await requireLeaseTables(queries);
       // An earlier attempt may have committed before the connection was lost.
       const stored = lease && (await readLease(queries, claim.ingressPublicKey));
