@@ -55,10 +55,10 @@ export async function search(pagefind: Pagefind, text: string): Promise<SearchRe
   ]);
   const weighted = guides.map((match) => ({ ...match, score: match.score * GUIDE_WEIGHT }));
   const ranked = [...weighted, ...others, ...partial.flat()].sort((a, b) => b.score - a.score);
-  const matches = [...entries, ...fields, ...ranked].filter(
-    ({ id }, position, all) => all.findIndex((match) => match.id === id) === position,
-  );
-  return Promise.all(matches.slice(0, MAX_RESULTS).map((match) => match.data()));
+  // A page can match several times, and its first match is the best.
+  const byPage = Map.groupBy([...entries, ...fields, ...ranked], ({ id }) => id);
+  const best = [...byPage.values()].slice(0, MAX_RESULTS).flatMap((matches) => matches.slice(0, 1));
+  return Promise.all(best.map((match) => match.data()));
 }
 
 /** Returns the text once without each of its words, or nothing if it is a single word or a pasted message. */

@@ -8,6 +8,7 @@ import { METHODS_V1 } from "../../packages/wallet/service/src/api/json-rpc/v1/me
 import { isLedgerCall } from "../../packages/wallet/service/src/api/shared/ledger-only.ts";
 import { formatFields, formatType, type JsonSchema, jsonSchema } from "../reference/json-schema.ts";
 import { formatAnchor, formatGeneratedPage, formatTable, joinParagraphs } from "../reference/markdown.ts";
+import { describeAccess } from "./access-sentence.ts";
 import { COMMON_RULES, INTRODUCTION, V1_INTRODUCTION } from "./json-rpc-rules.ts";
 
 export const JSON_RPC_PAGE = fileURLToPath(new URL("../../docs/reference/json-rpc.md", import.meta.url));
@@ -78,18 +79,12 @@ function formatMethod(method: Method): string {
     ? "full-service does not have this method."
     : method.differences.join(" ");
   return joinParagraphs(
-    `${method.summary} ${formatAccess(method)}`,
+    `${method.summary} ${describeAccess("It", method, isLedgerCall("jsonRpc", method.name))}`,
     formatFields(params, "Parameter") || "It has no parameters.",
     formatFields(result, "Result") || "The result is null.",
     ...method.details,
     differences && `**Difference from full-service:** ${differences}`,
   );
-}
-
-function formatAccess({ name, scope, needsUnrestrictedKey }: Method): string {
-  const key = needsUnrestrictedKey ? " and an unrestricted API key" : "";
-  const ledgerOnly = isLedgerCall("jsonRpc", name) ? ", and is also served with `--ledger-only`" : "";
-  return `It needs the \`${scope}\` scope${key}${ledgerOnly}.`;
 }
 
 function formatObject([name, schema]: [string, JsonSchema]): string {

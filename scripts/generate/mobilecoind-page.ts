@@ -12,6 +12,7 @@ import {
   MAX_TX_ITEMS,
 } from "../../packages/wallet/service/src/api/shared/request-limits.ts";
 import { formatGeneratedPage, formatTable, joinParagraphs } from "../reference/markdown.ts";
+import { describeAccess } from "./access-sentence.ts";
 
 export const MOBILECOIND_PAGE = fileURLToPath(
   new URL("../../docs/reference/mobilecoind.md", import.meta.url),
@@ -68,14 +69,9 @@ export function buildMobilecoindPage(): string {
   );
 }
 
-function formatCall({ method: { name, parent }, scope, needsUnrestrictedKey, notes = [] }: Call): string {
-  const key = needsUnrestrictedKey ? " and an unrestricted API key" : "";
-  const ledgerOnly = isLedgerCall("grpc", `${parent.typeName}/${name}`)
-    ? ", and is also served with `--ledger-only`"
-    : "";
-  return joinParagraphs(
-    `### ${name}`,
-    `This method of \`${parent.name}\` needs the \`${scope}\` scope${key}${ledgerOnly}.`,
-    ...notes,
-  );
+function formatCall(call: Call): string {
+  const { name, parent } = call.method;
+  const isServed = isLedgerCall("grpc", `${parent.typeName}/${name}`);
+  const access = describeAccess(`This method of \`${parent.name}\``, call, isServed);
+  return joinParagraphs(`### ${name}`, access, ...(call.notes ?? []));
 }

@@ -1,44 +1,6 @@
 /** Reads the parts of an OpenAPI 3.1 document that its reference page shows. */
 import { z } from "zod";
-import type { JsonSchema } from "../reference/json-schema.ts";
-
-/** A schema as the document has it, with the keywords that `prepareSchema` turns into references and prose. */
-export interface SourceSchema extends JsonSchema {
-  readonly title?: string | undefined;
-  readonly default?: unknown;
-  readonly minimum?: number | undefined;
-  readonly maximum?: number | undefined;
-  readonly maxLength?: number | undefined;
-  readonly maxItems?: number | undefined;
-  readonly anyOf?: SourceSchema[] | undefined;
-  readonly items?: SourceSchema | undefined;
-  readonly properties?: Record<string, SourceSchema> | undefined;
-  readonly additionalProperties?: SourceSchema | boolean | undefined;
-}
-
-const jsonSchema: z.ZodType<SourceSchema> = z.lazy(() =>
-  z.object({
-    $ref: z.string().optional(),
-    title: z.string().optional(),
-    description: z.string().optional(),
-    type: z.union([z.string(), z.array(z.string())]).optional(),
-    enum: z.array(z.unknown()).optional(),
-    const: z.unknown().optional(),
-    default: z.unknown().optional(),
-    pattern: z.string().optional(),
-    minimum: z.number().optional(),
-    maximum: z.number().optional(),
-    maxLength: z.number().optional(),
-    maxItems: z.number().optional(),
-    required: z.array(z.string()).optional(),
-    allOf: z.never("the reference page does not support allOf").optional(),
-    oneOf: z.never("the reference page does not support oneOf").optional(),
-    anyOf: z.array(jsonSchema).optional(),
-    items: jsonSchema.optional(),
-    properties: z.record(z.string(), jsonSchema).optional(),
-    additionalProperties: z.union([z.boolean(), jsonSchema]).optional(),
-  }),
-);
+import { jsonSchema } from "../reference/json-schema.ts";
 
 const content = z.record(z.string(), z.object({ schema: jsonSchema })).default({});
 

@@ -1,6 +1,5 @@
 /** Prepares an OpenAPI document's schemas for tables of fields, so that a named schema is shown once and its uses link to it. */
 import type { JsonSchema } from "../reference/json-schema.ts";
-import type { SourceSchema } from "./openapi-document.ts";
 
 /** Larger maximums only state the width of an integer. */
 const MAX_SHOWN_LIMIT = 2 ** 31;
@@ -11,12 +10,8 @@ const MAX_SHOWN_LIMIT = 2 ** 31;
  *
  * @param variant The label of the union's alternative that contains the schema.
  */
-export function prepareSchema(
-  source: SourceSchema,
-  named: Map<string, JsonSchema>,
-  variant = "",
-): JsonSchema {
-  const { title, anyOf, items, properties, additionalProperties: values } = source;
+export function prepareSchema(source: JsonSchema, named: Map<string, JsonSchema>, variant = ""): JsonSchema {
+  const { title, anyOf = source.oneOf, items, properties, additionalProperties: values } = source;
   const description = `${variant} ${describeField(source)}`.trim();
   if (title !== undefined) {
     // The description belongs to this use of the schema.
@@ -25,19 +20,14 @@ export function prepareSchema(
     return { $ref: title, description };
   }
 
-  const prepare = (part: SourceSchema, label = variant) => prepareSchema(part, named, label);
+  const prepare = (part: JsonSchema, label = variant) => prepareSchema(part, named, label);
   const hasVariants = (anyOf ?? []).filter(({ type }) => type !== "null").length > 1;
   const fields = Object.entries(properties ?? {}).map(([name, field]) => [name, prepare(field)] as const);
   return {
-    $ref: source.$ref,
-    type: source.type,
-    pattern: source.pattern,
-    const: source.const,
-    enum: source.enum,
-    required: source.required,
+    ...source,
     description,
     anyOf: anyOf?.map((one, index) => prepare(one, hasVariants ? `*Variant ${index + 1}.*` : variant)),
-    items: items && prepare(items),
+    items: typeof items === "object" ? prepare(items) : items,
     properties: properties && Object.fromEntries(fields),
     additionalProperties: typeof values === "object" ? prepare(values) : values,
   };
@@ -50,7 +40,7 @@ export function formatProse(text: string): string {
 }
 
 /** Returns a field's description, followed by the default and the limits that it does not state. */
-function describeField(field: SourceSchema): string {
+function describeField(field: JsonSchema): string {
   // A nullable field can have its keywords on either level.
   const keywords = { ...field.anyOf?.[0], ...field };
   const { description = "", default: fallback, minimum = 0, maximum, maxLength, maxItems } = keywords;

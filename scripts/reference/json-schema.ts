@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { formatAnchor, formatTable } from "./markdown.ts";
 
-/** The keywords that the tables show. */
+/** The keywords that the reference pages show. */
 export interface JsonSchema {
   readonly $ref?: string | undefined;
   readonly type?: string | string[] | undefined;
@@ -17,6 +17,12 @@ export interface JsonSchema {
   readonly properties?: Record<string, JsonSchema> | undefined;
   readonly additionalProperties?: JsonSchema | boolean | undefined;
   readonly required?: string[] | undefined;
+  readonly title?: string | undefined;
+  readonly default?: unknown;
+  readonly minimum?: number | undefined;
+  readonly maximum?: number | undefined;
+  readonly maxLength?: number | undefined;
+  readonly maxItems?: number | undefined;
 }
 
 export const jsonSchema: z.ZodType<JsonSchema> = z.lazy(() =>
@@ -34,6 +40,13 @@ export const jsonSchema: z.ZodType<JsonSchema> = z.lazy(() =>
     properties: z.record(z.string(), jsonSchema).optional(),
     additionalProperties: z.union([jsonSchema, z.boolean()]).optional(),
     required: z.array(z.string()).optional(),
+    title: z.string().optional(),
+    default: z.unknown().optional(),
+    minimum: z.number().optional(),
+    maximum: z.number().optional(),
+    maxLength: z.number().optional(),
+    maxItems: z.number().optional(),
+    allOf: z.never("the reference page does not support allOf").optional(),
   }),
 );
 

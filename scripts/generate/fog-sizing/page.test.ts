@@ -4,7 +4,7 @@ import { listMapMemories } from "@mobilecoin-ts/oblivious";
 import { expect, test } from "vitest";
 import { findUnstripedCapacity } from "../../../packages/fog/shards/src/server/stripe-advice.ts";
 import { RECORD_ENTRY } from "../../../packages/fog/view/src/server/view-server.ts";
-import { buildSizingPage, replaceTable, SIZING_PAGE } from "./page.ts";
+import { buildSizingPage, SIZING_PAGE } from "./page.ts";
 
 const page = readFileSync(SIZING_PAGE, "utf8");
 
@@ -21,12 +21,4 @@ test("the page states the largest partition that the map accepts", () => {
 test("the page states the largest output map, and the largest partition without stripes", () => {
   expect(page).toContain(`at most ${MAX_OUTPUT_CAPACITY / 1e6} million outputs`);
   expect(page).toContain(`more than ${findUnstripedCapacity(RECORD_ENTRY, 1) / 1e6} million records`);
-});
-
-test("only the table is replaced", () => {
-  expect(replaceTable("A | B\n\n| A |\n|---|\n| 1 |\n\nText\n", "| 3 |")).toBe("A | B\n\n| 3 |\n\nText\n");
-});
-
-test.each(["Text\n", "| A |\n\n| A |\n"])("the page %j is rejected", (text) => {
-  expect(() => replaceTable(text, "| A |")).toThrow("expected exactly one table");
 });

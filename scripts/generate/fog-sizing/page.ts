@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { replaceGeneratedPart } from "../../../deploy/generated-part.ts";
 import { formatTable } from "../../reference/markdown.ts";
 import { calculateHostBytes } from "./host-memory.ts";
 import { type Deployment, type Sync, sizeDeployment } from "./model.ts";
@@ -20,7 +21,7 @@ const HEADER = [
 ];
 const HOST_OUTPUTS = [1e6, 4e6, 10e6, 20e6];
 
-/** Returns the page with a current table. @throws Error unless the page has exactly one table. */
+/** Returns the page with a current table. @throws Error if the page lacks its markers. */
 export function buildSizingPage(): string {
   const phoneSync = averageWithCold(LATER_IDLE_SYNC);
   const rows = [
@@ -30,15 +31,12 @@ export function buildSizingPage(): string {
       buildServersRow(deployment, countWalletMinute(), "users of this SDK"),
     ),
   ];
-  return replaceTable(readFileSync(SIZING_PAGE, "utf8"), formatTable(HEADER, rows));
-}
-
-/** Replaces a page's table. @throws Error unless there is exactly one. */
-export function replaceTable(page: string, table: string): string {
-  const pattern = /^\|.*(?:\n\|.*)*/gm;
-  const count = page.match(pattern)?.length ?? 0;
-  if (count !== 1) throw new Error(`expected exactly one table, got ${count}`);
-  return page.replace(pattern, () => table);
+  return replaceGeneratedPart(
+    SIZING_PAGE,
+    readFileSync(SIZING_PAGE, "utf8"),
+    "table",
+    formatTable(HEADER, rows),
+  );
 }
 
 /** A host's enclave memory depends on how its manifests were signed, so the page states it in its prose. */

@@ -37,7 +37,7 @@ export async function fetchOwnReport(adminAddress: string): Promise<string> {
 }
 
 export function formatReport({ impairment, serving }: HealthReport): string {
-  return `# HELP ${METRIC} 1 if the host passes its health check. The impairment is none, database, chain or wrongChain.
+  return `# HELP ${METRIC} 1 if the host passes its health check. Its label has the value none, database, chain or wrongChain.
 # TYPE ${METRIC} gauge
 ${METRIC}{impairment="${impairment}"} ${Number(serving)}
 `;

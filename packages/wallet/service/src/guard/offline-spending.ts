@@ -50,7 +50,7 @@ interface Options {
  * checkpoint therefore counts against every key's limit. Approvals outlast that day, so the search continues for as long
  * as the store has an earlier approval that such spending may have used.
  *
- * A restore cannot be told from a restart, so this applies to every start. A transaction that the store has only as built
+ * A restore looks like a restart, so this applies to every start. A transaction that the store has only as built
  * counts twice for its builder, and transfers within an account count in full. If the spending turns out to be the store's own
  * payment, a `payout_void` entry by `ledger` retracts it. Spending that is found after midnight only expires approvals.
  */

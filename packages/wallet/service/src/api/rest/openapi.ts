@@ -77,7 +77,7 @@ function describeDetails({
 }: Route): string | undefined {
   const paragraphs = [
     narrowScope && `The scope \`${narrowScope}\` is accepted instead of \`${scope}\`.`,
-    needsUnrestrictedKey && "An API key that has payout rules cannot call this route.",
+    needsUnrestrictedKey && "A restricted API key cannot call this route.",
     description,
   ];
   return paragraphs.filter(Boolean).join("\n\n") || undefined;
