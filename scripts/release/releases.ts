@@ -17,6 +17,7 @@ export const RELEASES: readonly Release[] = [
   { version: "0.10", commit: "c8cba3c35b50461ba320fc1c612add2b6ee65234" },
   { version: "0.11", commit: "a6907f9b94d1cfd6f90c7a6e4d7d49f95b8554d7" },
   { version: "0.12", commit: "125266138e7f41ce21f9bdc81d552aa844b510f1" },
+  { version: "0.13", commit: "637145f909ee61ce1af4c69230ca4ccd9ca68208" },
 ];
 
 const SHORT_HASH_LENGTH = 7;

@@ -8,6 +8,8 @@ import { measureBundles, SIZES_FILE } from "../../testkit/package/bundle-sizes.t
 import { buildPackages } from "../../testkit/package/installed-package.ts";
 import { CHAT_DRAFTS_FILE, recordChatDrafts } from "./chat-drafts.ts";
 import { FOG_BACKUP_FILE, recordFogHost } from "./fog-host.ts";
+import { recordFogManifests } from "./fog-manifests.ts";
+import { FOUND_OUTPUTS_FILE, recordFoundOutputs } from "./found-outputs.ts";
 import { GIFTS_FILE, recordGifts } from "./gifts.ts";
 import { recordInterfaces } from "./interfaces.ts";
 import { KEYLESS_CALLS_FILE, recordKeylessCalls } from "./keyless-calls.ts";
@@ -16,6 +18,12 @@ import { recordNetworkData } from "./network-data.ts";
 import { PROGRAMS_FILE, recordPrograms } from "./programs.ts";
 import { recordSignerSecrets } from "./signer-secrets.ts";
 import { recordSpendChecks, SPEND_CHECKS_FILE } from "./spend-checks.ts";
+import {
+  recordUnreportedPayments,
+  UNREPORTED_ARCHIVE,
+  UNREPORTED_EXPECTED,
+  UNREPORTED_SERVICE,
+} from "./unreported-payments.ts";
 import { recordWalletData } from "./wallet-data.ts";
 
 const [release, ...selected] = process.argv.slice(2);
@@ -25,6 +33,9 @@ const PARTS = {
   wallets: writeWalletData,
   checks: writeSpendChecks,
   fog: writeFogHost,
+  manifests: recordFogManifests,
+  found: writeFoundOutputs,
+  unreported: writeUnreportedPayments,
   drafts: writeChatDrafts,
   keyless: writeKeylessCalls,
   gifts: writeGifts,
@@ -78,6 +89,15 @@ async function writeWalletData(target: string): Promise<void> {
 
 async function writeSpendChecks(target: string): Promise<void> {
   writeCompressedJson(join(target, SPEND_CHECKS_FILE), await recordSpendChecks());
+}
+
+async function writeFoundOutputs(target: string): Promise<void> {
+  writeCompressedJson(join(target, FOUND_OUTPUTS_FILE), await recordFoundOutputs());
+}
+
+async function writeUnreportedPayments(target: string): Promise<void> {
+  await recordUnreportedPayments(scratch.path);
+  writeArchive(join(target, `${UNREPORTED_ARCHIVE}.zst`), [UNREPORTED_SERVICE, UNREPORTED_EXPECTED]);
 }
 
 async function writeChatDrafts(target: string): Promise<void> {
