@@ -10,7 +10,7 @@
 chainId: practice
 # The image of every MobileCoin server. Before you change it in an existing installation, see
 # docs/operators/kubernetes-upgrade.md.
-image: registry.example.com/mobilecoin-ts:0.13.0
+image: registry.example.com/mobilecoin-ts:0.14.0
 # The names of Secrets with registry credentials.
 imagePullSecrets: []
 # Either `sgx` or `simulated`. Simulated enclaves protect nothing, and public networks reject them.

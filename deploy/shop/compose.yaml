@@ -5,7 +5,7 @@ name: mobilecoin-shop
 
 services:
   wallet:
-    image: mobilecoin-ts:0.13.0
+    image: mobilecoin-ts:0.14.0
     # The image is built locally. An image with this name in a registry is not ours.
     pull_policy: never
     command:

@@ -1,6 +1,6 @@
 # A network on SGX hardware with every workload.
 chainId: example
-image: registry.example.com/mobilecoin-ts:0.13.0-sgx
+image: registry.example.com/mobilecoin-ts:0.14.0-sgx
 enclaves: sgx
 sgx:
   # The size that results from `mobilecoin enclave manifest --program fog-ledger --oblivious-outputs 12582912`.
