@@ -9,7 +9,6 @@ import { statusPath } from "../session/payments/status-path.ts";
 import { useUnjournaled } from "../session/payments/use-intents.ts";
 import type { OpenAccount } from "../session/session.ts";
 import { messages } from "./messages.ts";
-import { isRepeatedInHistory, listRepeated } from "./recent-payments.ts";
 import { usePayee } from "./use-payee.ts";
 
 export interface InProgressNoticeProps {
@@ -44,19 +43,12 @@ function AccountPayments({
   const earlier = new Set([
     ...useUnjournaled(account).filter(({ id, isRunning }) => isRunning && id !== order?.id),
     ...view.outbox.filter((payment) => !isDismissible(payment)),
-    ...listRepeated(view, order, openedAt),
   ]);
   return (
     <>
       {[...earlier].map((payment) => (
         <EarlierPayment key={payment.id} payment={payment} addressHash={addressHash} source={source} />
       ))}
-      {order !== undefined && isRepeatedInHistory(view, addressHash, order, openedAt) && (
-        <Notice tone="lagging" title={messages.justPaid}>
-          {messages.justPaidText(amount(order.value, tokenOf(network, order.tokenId)))}
-          {source}
-        </Notice>
-      )}
     </>
   );
 }

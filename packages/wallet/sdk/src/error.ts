@@ -134,8 +134,8 @@ export interface SdkErrorData {
     readonly blocksBehind?: bigint;
   };
   /**
-   * The network's fee is higher than `maxFee`.
-   * @remedy Confirm the fee with the user, then retry with a higher `maxFee` or without one.
+   * The network's fee is higher than `maxFee`, which defaults to ten times the usual fee.
+   * @remedy Confirm the fee in `data.fee` with the user, then retry with a higher `maxFee`.
    * @retryable no
    */
   readonly FeeTooHigh: ErrorData;
@@ -165,16 +165,24 @@ export interface SdkErrorData {
    */
   readonly IdempotencyKeyContested: ErrorData;
   /**
-   * A call without an idempotency key would repeat an equal payment that is open, was interrupted or was made in the last
-   * ten minutes. This call did not send a payment. The outcome is `unknown`, because the earlier payment, `earlierPaymentId`,
-   * may be the same order.
-   * @remedy If this call is a retry, pass `earlierPaymentId` as the idempotency key to resume that payment. If it is another
-   * order, pass a new key.
+   * A call without an idempotency key, or a confirmation of a review, may repeat an earlier payment that nobody has approved.
+   * This call did not send a payment. The outcome is `unknown`, because the earlier payment may be the same order.
+   * @remedy If this call is a retry, pass `earlierPaymentId` as the idempotency key to resume that payment, or check the
+   * history if there is none. If it is another order, pass a new key to `pay`, or confirm a new review with `allowRepeat`.
    * @retryable no
    */
   readonly RepeatedPayment: ErrorData & {
-    /** The id of the earlier payment, which `wallet.payment` accepts. */
-    readonly earlierPaymentId: string;
+    /**
+     * Payments are equal if they have the same token, payees, amounts and request ids.
+     *
+     * - `equal`: an equal payment is undecided, or landed in the last ten minutes or since a retry's first attempt.
+     * - `interrupted`: an equal payment without a key landed in the last seven days, but its caller never received the result.
+     * - `request`: the request has a paid or undecided payment. Outside a review, this applies only if the request has an amount.
+     * - `similar`: another payment to this recipient is undecided, or recently paid it the same amount. This applies only to a review.
+     */
+    readonly reason: "equal" | "interrupted" | "request" | "similar";
+    /** The earlier payment's key, if this store has that payment and repeating this call with the key would resume it. */
+    readonly earlierPaymentId?: string;
   };
   /**
    * The store has no payment with this id, or the payment was discarded or was interrupted while waiting for change.

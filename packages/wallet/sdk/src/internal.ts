@@ -2,7 +2,6 @@ export type { ExternalSubaddresses } from "./account/subaddresses/external-subad
 export { isInvoiceIndex } from "./account/subaddresses/invoice-index.ts";
 export { openGiftCode } from "./gifts/gift-output.ts";
 export { isCancellationEntry } from "./history/entry.ts";
-export type { RequestTotal } from "./history/request-total.ts";
 export { openStatement, type Statement } from "./history/statement.ts";
 export { formatStatement, type toMovementJson } from "./history/statement-format.ts";
 export type { StatementRange } from "./history/statement-range.ts";

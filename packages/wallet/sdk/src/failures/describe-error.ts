@@ -12,6 +12,7 @@ import { findErrorOutcome, isNonPaying } from "../payments/model/outcome.ts";
 import { type ClassifiedCode, findFailureReason, type SdkFailureReason } from "./failure-reason.ts";
 
 const UNEXPECTED = "Something went wrong.";
+const CHECK_HISTORY = "Check your history before you pay again.";
 const MAY_BE_PAID = "This payment may have gone through, or still may, so do not send another one.";
 const INVALID_CODE = "This address or code is not valid. Check that it is complete.";
 const INVALID_BACKUP = "This wallet file is incomplete or damaged.";
@@ -112,9 +113,15 @@ const BY_DETAIL: Readonly<Partial<Record<SdkErrorCode, Readonly<Record<string, s
     cannotRetry: "This payment cannot be retried from here.",
     partlyPaid: "This request already has a payment. Ask for a new request for the rest.",
     replaced:
-      "Another payment has the same recipient and amount. Check your history before you send a new payment.",
+      "Another of your wallets may have paid this request, or it may have been replaced. Ask the requester before you confirm.",
     suspended: "This payment was interrupted.",
     wrongState: "This action is not available for this payment. Check its status.",
+  },
+  RepeatedPayment: {
+    equal: `You have already sent the same amount to this recipient. ${CHECK_HISTORY}`,
+    interrupted: `An interrupted payment of the same amount to this recipient went through. ${CHECK_HISTORY}`,
+    request: `You have already sent a payment for this request. ${CHECK_HISTORY}`,
+    similar: `Another payment to this recipient is recent or unfinished. ${CHECK_HISTORY}`,
   },
   FogKeyUnavailable: { invalidAddress: UNPAYABLE },
   NetworkNotTrusted: {
@@ -210,6 +217,9 @@ export function describeError(error: unknown): string {
   // Such a payment stays pending until the user acts.
   const obstacle = isBlockedByAttestation(error) ? findFailureReason(error.cause) : undefined;
   if (obstacle !== undefined) return `${MAY_BE_PAID} ${BY_REASON[obstacle]}`;
+  // A repeat's outcome describes the earlier payment.
+  if (error instanceof SdkError && error.is("RepeatedPayment"))
+    return BY_DETAIL.RepeatedPayment?.[error.data.reason] ?? MAY_BE_PAID;
   const outcome = findErrorOutcome(error)?.outcome;
   if (outcome !== undefined && outcome !== "unpaid") return MAY_BE_PAID;
   // Another copy of the SDK may be newer, and have codes that the tables lack.
@@ -223,7 +233,6 @@ export function describeError(error: unknown): string {
   const detailed = BY_DETAIL[error.code]?.[String(error.data.reason ?? error.data.state)];
   return (
     BY_OBSTACLE[String(error.data.obstacle)] ??
-    describeReplacement(error) ??
     detailed ??
     describeData(error) ??
     BY_CODE[error.code] ??
@@ -245,22 +254,6 @@ function describePhrase({ code, data }: AccountError): string | undefined {
 function isOverlongGiftNote(error: unknown): boolean {
   if (!isCodedError(error) || error.code !== "BadInputs") return false;
   return isCodedError(error.cause) && error.cause.code === "BadLength";
-}
-
-/** Returns the sentence for a replaced payment that should be reviewed instead of sent under a new key. */
-function describeReplacement({ data }: SdkError): string | undefined {
-  if (data.reason !== "replaced") return undefined;
-  if (data.advice === "review")
-    return "A later payment has the same recipient and amount. Send this one only if you want to pay both.";
-  if (data.advice === "otherWallet")
-    return "Another of your wallets may have paid this request, or it may have been replaced. Ask the requester before you confirm.";
-  if (data.advice === "requestPaid")
-    return "You have already sent a payment for this request. Check your history before you confirm this one.";
-  if (data.advice === "mayRepeat")
-    return "Another payment to this recipient is recent or unfinished. Check your history before you confirm this one.";
-  return data.advice === "checkHistory"
-    ? "Another payment has the same recipient and amount. Check your history before you confirm this one."
-    : undefined;
 }
 
 /** Returns a more specific sentence if the error's data allows one. */

@@ -8,8 +8,8 @@ import { getFeed } from "./wallet-feed.ts";
 export interface Call {
   readonly payee: Payee;
   readonly options: PayOptions & { readonly idempotencyKey: string };
-  /** Whether the wallet created the key, so that the key does not show whether the payment is a new one. */
-  readonly isKeyless?: boolean;
+  /** See `RepeatCheck.isKeyless`. */
+  readonly isKeyless: boolean;
 }
 
 /** This wallet object's latest confirmation of a key. It is the only state of a payment that is not in the store. */

@@ -26,10 +26,14 @@ interface Candidate {
   readonly keys: Uint8Array[];
 }
 
-/** Returns each block's entries, ordered by id. The ledger does not order the transactions of a block. */
+/**
+ * Returns each block's entries, ordered by id. The ledger does not order the transactions of a block.
+ *
+ * @param offerLog Without it, a taken offer is an unexplained spend, and no block is downloaded.
+ */
 export async function readBlockEntries(
   context: PaymentContext,
-  offerLog: OfferLog,
+  offerLog: OfferLog | undefined,
   memos: MemoReader,
   blocks: readonly AccountBlock[],
 ): Promise<HistoryEntry[][]> {
@@ -79,7 +83,7 @@ function listKeys({ received, spent, locks }: AccountBlock): readonly Uint8Array
 
 async function joinBlock(
   context: PaymentContext,
-  offerLog: OfferLog,
+  offerLog: OfferLog | undefined,
   memos: MemoReader,
   block: AccountBlock,
   candidates: readonly Candidate[],
@@ -100,7 +104,8 @@ async function joinBlock(
   let external = joinOwnSwap(rest, unexplained);
   if (external === undefined) {
     const before = rest;
-    for (const input of rest.spent) add(await explainOffer(context, offerLog, rest, input));
+    if (offerLog !== undefined)
+      for (const input of rest.spent) add(await explainOffer(context, offerLog, rest, input));
     external = rest === before ? unexplained : readRest();
   }
   for (const candidate of candidates) {
@@ -111,7 +116,7 @@ async function joinBlock(
   for (const entry of external) {
     // A taken offer has no memo that states a fee.
     const mayBeOffer = entry.kind === "sent" && entry.fee === undefined && entry.paymentId === undefined;
-    entries.push(mayBeOffer && !offerLog.covers(block.blockIndex) ? { ...entry, origin: "unknown" } : entry);
+    entries.push(mayBeOffer && !offerLog?.covers(block.blockIndex) ? { ...entry, origin: "unknown" } : entry);
   }
   for (const [i, entry] of entries.entries()) {
     const gift = findGiftOutput(block, entry) ?? findOwnClaimedGift(context.account, block, entry);

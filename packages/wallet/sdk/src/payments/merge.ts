@@ -22,7 +22,7 @@ import {
   planMerges,
   planRound,
 } from "./plan/output-planner.ts";
-import { minimumFeeOf, requireAcceptableFee } from "./plan/planner.ts";
+import { minimumFeeOf } from "./plan/planner.ts";
 import { RoundReads } from "./plan/round-reads.ts";
 import { isShortfall } from "./plan/shortfall.ts";
 
@@ -170,6 +170,7 @@ export async function moveOutputs(
     return { inputs: select(planner.listUnused(tokenId), conditions), fee: conditions.fee };
   }, waiting.signal);
   if (inputs.length === 0) return undefined;
+  planner.checkFee({ value: fee, tokenId }, {});
   const merge = mergeIntent(core, { inputs, tokenId, fee }, readU64le(core.random(8)));
   const id = `move ${merge.id}`;
   const requireInputs = () => {
@@ -334,7 +335,7 @@ async function planNextRound(
     );
     throw planner.explainShortfall(error, { terms }, blockCount);
   }
-  requireAcceptableFee(fee, need);
+  planner.checkFee({ value: fee, tokenId }, need);
   const { merges, mergeAmount, group } = plan;
   if (merges > maxMerges) {
     throw needsMerging(

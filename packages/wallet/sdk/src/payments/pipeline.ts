@@ -5,13 +5,14 @@ import { signerNeeded } from "../signing/account-keys.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
 import type { LedgerSyncOptions } from "../sync/account-sync.ts";
 import { findCallRecord } from "./calls/call-records.ts";
-import { RepeatGuard } from "./calls/repeat-guard.ts";
+import { type GuardParts, type Protect, RepeatGuard } from "./calls/repeat-guard.ts";
 import { runStoppable } from "./calls/stoppable-call.ts";
 import { LedgerReader } from "./evidence/ledger-reader.ts";
 import { SeriesLocks } from "./evidence/series.ts";
 import { Settler } from "./evidence/settler.ts";
 import { externalAttempt } from "./journal/attempt.ts";
 import { Journal } from "./journal/journal.ts";
+import { readRequestId } from "./journal/request-id.ts";
 import {
   acceptsTerms,
   explainStop,
@@ -20,7 +21,6 @@ import {
   isStoppedFor,
   needsTransaction,
   type PaymentRecord,
-  type PaymentSummary,
   requireNotDiscarded,
   requireNotStopped,
   requireSameTerms,
@@ -42,7 +42,7 @@ import type { PreparedPayment, SubmitOptions, WaitOptions } from "./model/prepar
 import { dependsOnKey, type NamedTerms, type RepeatOptions, UNKNOWN_TERMS } from "./model/terms.ts";
 import { type BuildContext, hasOutdatedFees } from "./plan/build.ts";
 import { Drafter } from "./plan/drafter.ts";
-import { hasRequestedMemos, type Intent } from "./plan/intent.ts";
+import { hasRequestedMemos, type Intent, type RepeatOrder } from "./plan/intent.ts";
 import { MergeLeases } from "./plan/merge-leases.ts";
 import { type Earmarks, Planner, requireAcceptableFee } from "./plan/planner.ts";
 import { Reservations } from "./plan/reservations.ts";
@@ -63,15 +63,14 @@ import { findSweep, findSweepTerms } from "./sweep-records.ts";
 /** The default number of blocks after which a transaction expires. */
 export const TOMBSTONE_DISTANCE = 50n;
 
-export interface PipelineOptions extends BuildContext, PaceOptions {
+export interface PipelineOptions extends BuildContext, PaceOptions, Pick<GuardParts, "findRepeats"> {
   readonly records: WalletRecords;
   readonly earmarks: Earmarks;
-  /** See `RepeatGuard`. */
-  readonly isRecentlyPaid: (payment: PaymentSummary) => Promise<boolean>;
   readonly tombstoneDistance: bigint | undefined;
   readonly knownBlockCount?: (() => bigint) | undefined;
   readonly targetOutputCount?: number | undefined;
   readonly softReservations?: boolean | undefined;
+  readonly acceptsUnusualFees?: boolean | undefined;
 }
 
 /**
@@ -113,8 +112,9 @@ export class Pipeline {
       records,
       journal,
       tracker: this.tracker,
-      isRecentlyPaid: options.isRecentlyPaid,
-      sync: (signal) => this.sync({ signal }),
+      clock: options.clock,
+      findRepeats: options.findRepeats,
+      readBlockCount: () => ledger.owned.blockCount,
     });
     this.journal = journal;
     this.ledger = ledger;
@@ -151,7 +151,7 @@ export class Pipeline {
   /** Stops all background work. See `Tracker.close`. */
   async close(): Promise<void> {
     await Promise.all([this.tracker.close(), this.#takeover.stopped()]);
-    await this.repeats.flush();
+    await this.repeats.marks.flush();
   }
 
   /**
@@ -235,10 +235,14 @@ export class Pipeline {
    * Proposes a payment's stored transaction unchanged. Resolves when a node has accepted the transaction or the payment
    * is in the ledger.
    */
-  async submit(id: string, waiting: SubmitOptions & RepeatOptions): Promise<PaymentRecord> {
+  async submit(
+    id: string,
+    waiting: SubmitOptions & RepeatOptions,
+    protect?: Protect,
+  ): Promise<PaymentRecord> {
     return this.tracker.call({ id }, waiting, (waitForTurn, stopped) =>
       runStoppable(this, { ...waiting, id, stopped }, (scope) =>
-        this.#submit(id, { ...waiting, ...scope }, waitForTurn),
+        this.#submit(id, { ...waiting, ...scope }, waitForTurn, protect),
       ),
     );
   }
@@ -247,12 +251,14 @@ export class Pipeline {
     id: string,
     waiting: SubmitOptions & RepeatOptions,
     waitForTurn: () => Promise<boolean>,
+    protect: Protect | undefined,
   ): Promise<PaymentRecord> {
     const { attempt: attemptId, discardsAtStart } = waiting;
     let stored = await this.#readSendable(id, waiting);
     if (stored.state.kind !== "paid" && (await waitForTurn())) stored = await this.#readSendable(id, waiting);
     while (stored.state.kind !== "paid") {
-      const state = await this.#send(id, { attemptId, discardsAtStart }, waiting);
+      const guard = protect?.(this.#toOrder(stored)).guard;
+      const state = await this.#send(id, { attemptId, discardsAtStart, guard }, waiting);
       if (!isWithdrawnElsewhere(state)) return requireSubmitted(await this.#recheck(state), attemptId);
       stored = await this.#readSendable(id, waiting);
     }
@@ -468,6 +474,12 @@ export class Pipeline {
     const maxFee = readValue(this.#options.network, options.maxFee, stored.terms.tokenId, "maxFee");
     requireAcceptableFee(attempt?.built.fee ?? 0n, { maxFee });
     return stored;
+  }
+
+  #toOrder({ id, terms, attempts }: PaymentRecord): RepeatOrder {
+    const attempt = attempts.at(-1);
+    const paymentRequestId = attempt && readRequestId(this.#options.account, attempt);
+    return { id, terms, paymentRequestId, requestIds: terms.recipients.map(() => paymentRequestId) };
   }
 
   /** Checks an `undecided` payment again. Unlike other results, it depends on how much of the ledger was scanned. */

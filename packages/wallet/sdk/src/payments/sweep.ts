@@ -9,25 +9,23 @@ import { RING_SIZE } from "@mobilecoin-ts/transaction";
 import { formatTokenAmount } from "../amounts.ts";
 import { SdkError } from "../error.ts";
 import type { WalletRecords } from "../store/wallet-records.ts";
-import { identifySweep } from "./calls/keyless-records.ts";
-import type { GuardedCall } from "./calls/repeat-guard.ts";
+import type { Protect } from "./calls/repeat-guard.ts";
 import { runStoppable } from "./calls/stoppable-call.ts";
 import type { PaymentContext } from "./context.ts";
 import { liveAttempts } from "./journal/state.ts";
 import { waitForPending } from "./merge.ts";
 import { findMergeFor, mergeAndPay } from "./merge-and-pay.ts";
 import { type AmountLike, amountWithToken, requireApproval } from "./model/arguments.ts";
-import { insufficientFunds, keyStoredWithOtherTerms, sweepKeyReused } from "./model/errors.ts";
+import { insufficientFunds, sweepKeyReused } from "./model/errors.ts";
 import { isReusedInLedger } from "./model/key-errors.ts";
-import type { CallerOptions } from "./model/keyless.ts";
 import type { WaitOptions } from "./model/prepared-payment.ts";
+import type { CallerOptions } from "./model/repeats.ts";
 import { canonicalTerms, type RepeatOptions } from "./model/terms.ts";
 import { type Payee, type PayOptions, readTarget } from "./payee.ts";
 import type { Payment } from "./payment.ts";
 import type { Intent } from "./plan/intent.ts";
 import { requireRingMembers } from "./plan/mixins.ts";
 import { planSweep } from "./plan/output-planner.ts";
-import { requireAcceptableFee } from "./plan/planner.ts";
 import { createQuote, type Quote } from "./quote.ts";
 import { readSweepFunds } from "./sweep-funds.ts";
 import { findSweep, storeSweep } from "./sweep-records.ts";
@@ -73,24 +71,24 @@ export class Sweeps {
     to: PublicAddress | string,
     options: SweepOptions & RepeatOptions,
     id: string,
-    guard: GuardedCall,
+    protect: Protect,
   ): Promise<Payment> {
     const { pipeline } = this.#core;
     const keyed = { ...options, idempotencyKey: id };
     return pipeline.tracker.calls.run(id, { kind: "composite" }, (stopped) =>
       runStoppable(pipeline, { ...options, id, stopped }, async (scope) => {
-        const sweep = new Sweep(this.#core, to, { ...keyed, ...scope });
-        await guard.admit(sweep.identify());
-        return this.#enqueue(sweep, guard, scope.signal);
+        const sweep = new Sweep(this.#core, to, { ...keyed, ...scope }, protect);
+        await sweep.admit();
+        return this.#enqueue(sweep, scope.signal);
       }),
     );
   }
 
-  async #enqueue(sweep: Sweep, guard: GuardedCall, signal: AbortSignal): Promise<Payment> {
+  async #enqueue(sweep: Sweep, signal: AbortSignal): Promise<Payment> {
     let hasStarted = false;
     const result = this.#queue.run(async () => {
       hasStarted = true;
-      return sweep.run(guard);
+      return sweep.run();
     });
     try {
       // A sweep that has started observes the signal itself, because it may be storing a transaction.
@@ -109,13 +107,14 @@ class Sweep {
   readonly #core: SweepContext;
   readonly #to: PublicAddress | string;
   readonly #options: SweepOptions;
+  readonly #protect: Protect;
   readonly #tokenId: bigint;
   readonly #reserve: bigint;
   /** The intent for the smallest amount. It validates the arguments, and checks the key if there is nothing to sweep. */
   readonly #probe: Intent;
 
   /** @throws SdkError `InvalidPayment`; AccountError if a code cannot be decoded. */
-  constructor(core: SweepContext, to: PublicAddress | string, options: SweepOptions) {
+  constructor(core: SweepContext, to: PublicAddress | string, options: SweepOptions, protect: Protect) {
     if (typeof to === "string" && readTarget(to).value !== undefined)
       throw new SdkError(
         "InvalidPayment",
@@ -131,16 +130,24 @@ class Sweep {
     this.#core = core;
     this.#to = to;
     this.#options = options;
+    this.#protect = protect;
     this.#tokenId = tokenId;
     this.#reserve = value;
     this.#probe = this.#createIntent(1n);
   }
 
-  identify(): string {
-    return identifySweep(this.#probe);
+  /** Rejects a repeat before the sweep waits for earlier payments. */
+  async admit(): Promise<void> {
+    const { onAdmitted, guard } = this.#probe;
+    await onAdmitted?.();
+    await guard?.check().catch(async () => {
+      // The earlier sweep may have expired since the last sync.
+      await this.#core.pipeline.drafter.refresh(this.#options.signal);
+      await guard.check();
+    });
   }
 
-  async run(guard: GuardedCall): Promise<Payment> {
+  async run(): Promise<Payment> {
     this.#options.signal?.throwIfAborted();
     const { pipeline, pay } = this.#core;
     pipeline.requireSigner("sweep");
@@ -155,7 +162,7 @@ class Sweep {
         quote = await this.#approve(await this.#quoteFixed(intent));
       }
     }
-    const intent = { ...this.#createIntent(quote.amount), maxFee: quote.fee, beforeStoring: guard.claim };
+    const intent = { ...this.#createIntent(quote.amount), maxFee: quote.fee };
     return this.#mergeAndPay(intent, quote.merges).catch((error: unknown) => {
       throw explainFixedAmount(error, intent);
     });
@@ -165,7 +172,8 @@ class Sweep {
     const { paymentRequestId } = this.#options;
     const amount = { value, tokenId: this.#tokenId };
     const payee = { to: this.#to, amount, ...(paymentRequestId !== undefined && { paymentRequestId }) };
-    return this.#core.createIntent(payee, this.#options);
+    const intent = this.#core.createIntent(payee, this.#options);
+    return { ...intent, ...this.#protect({ ...intent, isSweep: true }) };
   }
 
   /**
@@ -175,11 +183,12 @@ class Sweep {
    */
   async #findFixed(): Promise<Intent | undefined> {
     const { records, pipeline } = this.#core;
+    // A sweep stores its amount before its payment, so a payment that is read first and has no amount is an ordinary one.
+    const payment = await pipeline.journal.findSummary(this.#probe.id);
     const stored = await findSweep(records, this.#probe.id);
     if (stored === undefined) {
-      const { terms } = (await pipeline.journal.find(this.#probe.id)) ?? {};
-      if (terms !== undefined && terms.purpose !== "pay") throw keyStoredWithOtherTerms();
-      return terms && this.#createIntent(terms.amount);
+      if (payment !== undefined) throw keyNotOfSweep();
+      return undefined;
     }
     const intent = this.#createIntent(stored.amount);
     if (canonicalTerms(intent.terms) === stored.terms) return intent;
@@ -191,7 +200,7 @@ class Sweep {
 
   /** Quotes the balance, and stores the amount once it is approved. Returns undefined if the quote became outdated. */
   async #fixAmount(): Promise<Quote | undefined> {
-    const { pipeline, records, source } = this.#core;
+    const { pipeline, source } = this.#core;
     const { drafter, planner } = pipeline;
     const tokenId = this.#tokenId;
     // The balance excludes the amounts of earlier payments, and includes their change.
@@ -208,7 +217,10 @@ class Sweep {
     const isCapped = maxAmount < available;
     const amount = isCapped ? maxAmount : available;
     const intent = amount === 0n ? this.#probe : this.#createIntent(amount);
-    if ((await drafter.check(intent)).state.kind !== "new") return undefined;
+    const { state, allAttempts } = await drafter.check(intent);
+    // A sweep whose store was lost finds its payment in the ledger.
+    if (state.kind === "paid" && allAttempts.length === 0) await this.#storeAmount(intent);
+    if (state.kind !== "new") return undefined;
     this.#core.requireVerified(tokenId);
     if (amount === 0n) {
       if (values.length > 0) requireRingMembers(RING_SIZE, txOutCount);
@@ -221,15 +233,14 @@ class Sweep {
     );
     if ((await planner.readConditions(tokenId)).fee !== fee) return undefined;
     this.#options.signal?.throwIfAborted();
-    const terms = canonicalTerms(intent.terms);
-    const stored = await storeSweep(records, intent.id, {
-      amount,
-      terms,
-      tokenId,
-      recipient: intent.terms.recipients[0],
-    });
-    // Another process may have fixed a different amount first.
-    return stored.terms === terms ? quote : undefined;
+    return (await this.#storeAmount(intent)) ? quote : undefined;
+  }
+
+  /** Fixes the intent's amount for the key. Returns false if another process has fixed a different one first. */
+  async #storeAmount({ id, terms }: Intent): Promise<boolean> {
+    const { amount, tokenId, recipients } = terms;
+    const sweep = { amount, terms: canonicalTerms(terms), tokenId, recipient: recipients[0] };
+    return (await storeSweep(this.#core.records, id, sweep)).terms === sweep.terms;
   }
 
   /** Returns the remaining cost of a sweep whose amount is fixed. */
@@ -249,7 +260,8 @@ class Sweep {
 
   async #approve(quote: Quote): Promise<Quote> {
     const { approve, signal } = this.#options;
-    requireAcceptableFee(quote.fee, this.#probe);
+    this.#core.pipeline.planner.checkFee({ value: quote.fee, tokenId: quote.tokenId }, this.#probe);
+    await this.#probe.guard?.check();
     requireApproval(await abortable(Promise.resolve(approve?.({ ...quote })), signal));
     return quote;
   }
@@ -267,6 +279,14 @@ class Sweep {
       beforeMerge: () => waiting.check?.(),
     });
   }
+}
+
+function keyNotOfSweep(): SdkError {
+  return new SdkError(
+    "IdempotencyKeyReused",
+    "the idempotency key belongs to a payment in this store that is not a sweep; check that payment, and use a new key for the sweep",
+    { data: { outcome: "unknown" } },
+  );
 }
 
 function explainFixedAmount(error: unknown, { terms: { amount, tokenId } }: Intent): unknown {

@@ -136,6 +136,8 @@ export interface OpenWalletOptions {
    * `softReservations`.
    */
   readonly spendsUnverified?: boolean;
+  /** @internal Whether a call without `maxFee` pays any fee that the network asks for, as the reference's wallet services do. */
+  readonly acceptsUnusualFees?: boolean;
   /**
    * Returns the network's block count, if the application monitors it. A shortage of funds is then reported with
    * `data.blocksBehind` even if the node that the wallet queries is itself behind. A Fog wallet also compares Fog's height
@@ -170,6 +172,7 @@ const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
   firstBlock: "bigint",
   softReservations: "boolean",
   spendsUnverified: "boolean",
+  acceptsUnusualFees: "internal",
   knownBlockCount: "function",
   targetOutputCount: "number",
   signer: "object",
@@ -324,6 +327,7 @@ async function openOnNetwork(
     throttle: options.throttle,
     targetOutputCount: options.targetOutputCount,
     spendsUnverified: options.spendsUnverified,
+    acceptsUnusualFees: options.acceptsUnusualFees,
     paging: history === "paged" ? { chunkSize: options.historyChunkSize } : undefined,
     damaged,
     log,

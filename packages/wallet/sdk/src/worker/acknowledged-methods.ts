@@ -1,4 +1,4 @@
-import type { CallerOptions } from "../payments/model/keyless.ts";
+import type { CallerOptions } from "../payments/model/repeats.ts";
 import type { ServedWallet } from "./served-wallet.ts";
 
 type Methods = ServedWallet["methods"];

@@ -146,6 +146,7 @@ export async function openEngineOn(connection: Connection, options: EngineOption
         targetOutputCount,
         softReservations: true,
         spendsUnverified: true,
+        acceptsUnusualFees: true,
         scansInBackground: true,
         ...(account.account instanceof AccountKey ? { signer: signerFor(account.account) } : {}),
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),

@@ -1,9 +1,9 @@
-/** The records of `RepeatGuard`. They are separate from the journal, so a release without the guard ignores them. */
+/** The records of `CallMarks`. */
 import { blake2b256, bytesToHex, utf8 } from "@mobilecoin-ts/crypto";
 import { f, message } from "@mobilecoin-ts/wire";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import { canonicalLeg, canonicalTerms, payeesOf } from "../model/terms.ts";
-import type { Intent } from "../plan/intent.ts";
+import type { Intent, RepeatOrder } from "../plan/intent.ts";
 
 /** A payment in the list of the keyless payments with an equal request. */
 export interface KeylessEntry {
@@ -39,6 +39,11 @@ export function identifyPayment({ terms, requestIds }: Pick<Intent, "terms" | "r
 /** Returns a string that is equal for sweeps with the same recipient and token. */
 export function identifySweep({ terms }: Pick<Intent, "terms">): string {
   return hash(["sweep", canonicalTerms({ ...terms, amount: 0n })]);
+}
+
+/** Returns the request that a payment without a key is listed under. */
+export function identifyOrder(order: RepeatOrder): string {
+  return order.isSweep ? identifySweep(order) : identifyPayment(order);
 }
 
 function hash(parts: readonly string[]): string {

@@ -11,8 +11,8 @@ import { ledgerOfStrangers, listTransactions, MOB, QUICKLY, walletOf } from "../
 import type { OpenWallet } from "../../wallet/opened-wallet.ts";
 import { openWallet as openInWorker } from "../../worker/open-wallet.ts";
 import { serveWallets } from "../../worker/serve-wallets.ts";
-import { REPEAT_MS } from "../model/keyless.ts";
 import { readOutcome } from "../model/outcome.ts";
+import { REPEAT_MS } from "../model/repeats.ts";
 
 const phrase = generateMnemonic();
 const alice = AccountKey.fromMnemonic(phrase);

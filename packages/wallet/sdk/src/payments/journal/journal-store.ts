@@ -80,8 +80,9 @@ export class JournalStore {
       const kept = listStoredIds(after);
       for (const attemptId of listStoredIds(separated)) stored.add(attemptId);
       if (after.state.kind === "new") {
-        // A key that is stopped or superseded without a payment is stored, but is not indexed.
-        const hasChanged = after.discards !== (before?.discards ?? 0);
+        // A key that is stopped or fenced without a payment is stored, but is not indexed.
+        const hasChanged =
+          after.discards !== (before?.discards ?? 0) || after.revision !== (before?.revision ?? 0);
         if (hasChanged && !(await this.#swap(id, bytes, after))) continue;
       } else if (after !== before) {
         const isNew = before === undefined || before.state.kind === "new";

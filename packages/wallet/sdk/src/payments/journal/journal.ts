@@ -1,5 +1,5 @@
 import { bytesToHex } from "@mobilecoin-ts/crypto";
-import { TaskQueue, wallClock } from "@mobilecoin-ts/runtime";
+import { LruMap, TaskQueue, wallClock } from "@mobilecoin-ts/runtime";
 import { SdkError } from "../../error.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
@@ -27,6 +27,12 @@ export type JournalListener = (record: PaymentRecord, previous: PaymentRecord | 
 /** The payment to which an event applies. Without terms, it must already be stored. */
 type Target = (NamedTerms | Pick<NamedTerms, "id">) & RepeatOptions;
 
+/** The error of `Journal.apply` if the record does not have the expected revision. */
+export const REVISION_CHANGED = new Error("the payment has changed");
+
+/** The number of paid payments that `listRecent` caches. A paid payment never changes. */
+const CACHED_PAID = 2048;
+
 /** The maximum number of unpaid payments whose revisions are tracked. */
 const MAX_UNPAID = 1024;
 
@@ -44,6 +50,7 @@ export class Journal {
    * in another process can reopen them.
    */
   readonly #unpaid = new Map<string, number>();
+  readonly #recentlyPaid = new LruMap<PaymentSummary>(CACHED_PAID);
   readonly #listeners = new Set<JournalListener>();
   /** The queue that serializes operations. It keeps a slow read from overwriting a later write in `#open`. */
   readonly #queue = new TaskQueue();
@@ -189,14 +196,13 @@ export class Journal {
    * Returns the payments that are recent or have an unknown outcome, and the stored ones among `ids`, oldest first. The
    * time does not depend on the number of other payments, except when `JournalIndex.findRecent` has to scan.
    */
-  async listRecent(
-    recency: Recency,
-    ids: readonly string[],
-    signal?: AbortSignal,
-  ): Promise<readonly PaymentSummary[]> {
-    const read = (wanted: readonly string[]) => {
-      signal?.throwIfAborted();
-      return this.#loadSummaries(wanted);
+  async listRecent(recency: Recency, ids: readonly string[]): Promise<readonly PaymentSummary[]> {
+    const read = async (wanted: readonly string[]) => {
+      const cached = wanted.map((id) => this.#recentlyPaid.get(id));
+      const loaded = await this.#loadSummaries(wanted.filter((_, i) => cached[i] === undefined));
+      for (const record of loaded)
+        if (record.state.kind === "paid") this.#recentlyPaid.set(record.id, record);
+      return [...cached.filter((record) => record !== undefined), ...loaded];
     };
     const found = [...(await this.#store.index.findRecent(recency, read)), ...(await read(ids))];
     const unique = new Map(found.map((record) => [record.id, record]));
@@ -207,15 +213,17 @@ export class Journal {
    * Applies an event atomically across processes, and returns the resulting record.
    *
    * @param payment The id of a stored payment, or the id and terms of a payment that may not be stored yet.
-   * @throws SdkError `UnknownPayment`, and any error from `transition`.
+   * @param revision The revision that the record must have, if any.
+   * @throws SdkError `UnknownPayment`, `REVISION_CHANGED`, and any error from `transition`.
    */
-  apply(payment: string | Target, event: PaymentEvent): Promise<PaymentRecord> {
+  apply(payment: string | Target, event: PaymentEvent, revision?: number): Promise<PaymentRecord> {
     const target: Target = typeof payment === "string" ? { id: payment } : payment;
     const { id } = target;
     const change = (current: PaymentRecord | undefined) => {
       const known = current ?? this.#open.get(id);
       const record =
         "terms" in target ? resolveRecord(known, target, now()) : (omitNew(known) ?? unknownPayment());
+      if (revision !== undefined && record.revision !== revision) throw REVISION_CHANGED;
       return transition(record, event, target);
     };
     return this.#queue.run(async () => {

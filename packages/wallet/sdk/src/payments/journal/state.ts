@@ -34,7 +34,7 @@ import { recordAttempts } from "./attempt-history.ts";
 export type VoidReason = "expired" | "inputSpent" | "discarded" | "outputTaken" | "keyReused" | "interrupted";
 
 export type PaymentState =
-  /** No payment is stored yet. The store has a record in this state only to hold a `cancelRequest` or `discards`. */
+  /** No payment is stored yet. The store has a record in this state only to hold a `cancelRequest`, `discards` or `revision`. */
   | { readonly kind: "new" }
   /**
    * A call to `pay` is waiting for another payment's change. `ticket` identifies this wait, so that a build which
@@ -92,7 +92,7 @@ export interface PaymentSummary extends NamedTerms {
    * required outputs.
    */
   readonly hasCollided: boolean;
-  /** The number of times that a caller has discarded, cancelled or superseded the payment, even if it had already stopped. */
+  /** The number of times that a caller has discarded or cancelled the payment, even if it had already stopped. */
   readonly discards: number;
   /**
    * The caller's request to cancel the payment. While it is set, the payment is never in a state from which it is sent. A
@@ -196,8 +196,8 @@ export type PaymentEvent =
       readonly rejectedId?: string | undefined;
     }
   | { readonly type: "discarded" }
-  /** An equal keyless call is about to pay. If this payment is unpaid, its running calls can no longer send it. */
-  | { readonly type: "superseded" }
+  /** Raises the revision, so that a call that has lost the lock must repeat its check. See calls/check-lock.ts. */
+  | { readonly type: "fenced" }
   /**
    * A chat member has a new address. The event applies only if the payment has the terms `from` and none of its transactions
    * can land. It keeps the lock's generation, so later transactions conflict with any that another device has built.
@@ -263,6 +263,8 @@ export function transition(
   event: PaymentEvent,
   call: RepeatOptions = {},
 ): PaymentRecord {
+  if (event.type === "fenced")
+    return record.state.kind === "paid" ? record : { ...record, revision: record.revision + 1 };
   if (isRequest(record, event)) requireNotStopped(record, call);
   requireNotDiscarded(record, call);
   if ("terms" in event) requireSameTerms(record, event.terms);
@@ -271,8 +273,7 @@ export function transition(
   // A repeated stop also counts, because it has to end the calls that started since the previous one.
   const isStop =
     event.type === "cancelRequested" && record.state.kind !== "paid" && record.cancelRequest !== "barred";
-  const isSuperseded = event.type === "superseded" && findOutcome(record) === "unpaid";
-  const discards = record.discards + Number(isDiscard || isStop) + Number(isSuperseded);
+  const discards = record.discards + Number(isDiscard || isStop);
   if (changes === undefined) return discards === record.discards ? record : { ...record, discards };
   const { state = record.state, attempts = record.attempts } = changes;
   const isStopped = state.kind === "void" || state.kind === "abandoned" || state.kind === "undecided";
@@ -333,7 +334,7 @@ function isRequest({ state }: PaymentRecord, { type }: PaymentEvent): boolean {
 
 type Changes = Partial<PaymentRecord> | undefined;
 
-function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
+function changesOf(record: PaymentRecord, event: Exclude<PaymentEvent, { type: "fenced" }>): Changes {
   const { state, attempts } = record;
   if (state.kind === "paid" && event.type !== "discarded") return undefined;
   switch (event.type) {
@@ -411,8 +412,6 @@ function changesOf(record: PaymentRecord, event: PaymentEvent): Changes {
     }
     case "discarded":
       return discard(record, "discarded");
-    case "superseded":
-      return undefined;
     case "redirected":
       return redirect(record, event);
     case "cancelRequested": {

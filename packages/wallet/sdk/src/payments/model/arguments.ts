@@ -11,8 +11,8 @@ import { findTokenId, readTokenId } from "../../token-id.ts";
 import type { TokenSource } from "../../tokens.ts";
 import { AMOUNT, readArgument } from "./argument-types.ts";
 import { requireCompleteKey } from "./check-call.ts";
-import type { CallerOptions } from "./keyless.ts";
 import { generateKey } from "./payment-ids.ts";
+import type { CallerOptions } from "./repeats.ts";
 
 /**
  * An amount with its token: a string such as `"12.5 MOB"`, which must include the symbol, or the result of

@@ -22,7 +22,7 @@ export function isKeyError(error: unknown): error is CodedError<string> {
   return isCoded && ["IdempotencyKeyReused", "IdempotencyKeyContested"].includes(error.code);
 }
 
-/** Returns whether a call was rejected because it has no key. The error describes an earlier payment, and not the call's own. */
+/** Returns whether a call was rejected as a repeat. The error describes an earlier payment, and not the call's own. */
 export function isRepeatedPayment(error: unknown): boolean {
   return error instanceof SdkError && error.code === "RepeatedPayment";
 }

@@ -1,11 +1,14 @@
 import type { Tx } from "@mobilecoin-ts/transaction";
 import type { AmountLike } from "./arguments.ts";
+import type { CallerOptions } from "./repeats.ts";
 
 /** The fee limit, which every call that builds a transaction accepts. */
 export interface FeeOptions {
   /**
    * The maximum acceptable fee per transaction, in the token that pays the fee. If the fee would be higher, the call
    * throws `FeeTooHigh`. The limit also applies if the transaction is rebuilt because the network's fee has changed.
+   *
+   * Defaults to ten times the usual fee of MOB or eUSD, or to `fee` if that is higher. Other tokens have no default limit.
    */
   readonly maxFee?: AmountLike;
 }
@@ -26,7 +29,7 @@ export interface PreparedPayment {
   readonly confirmationNumber: Uint8Array;
 }
 
-export interface SubmitOptions extends WaitOptions {
+export interface SubmitOptions extends WaitOptions, Pick<CallerOptions, "repeats"> {
   /** The maximum acceptable fee. If the transaction has a higher one, the call throws `FeeTooHigh` and does not send it. */
   readonly maxFee?: AmountLike;
   /** The id of the attempt to send, from `Payment.attempts`. Defaults to the payment's newest transaction. */

@@ -28,6 +28,12 @@ export interface Intent extends NamedTerms, RepeatOptions {
   readonly paymentRequestId?: bigint | undefined;
   /** The request id of each payee, even if the payment has no memos. */
   readonly requestIds?: readonly (bigint | undefined)[];
+  /** Whether a payee is a request that states an amount, so that a second payment would exceed it. */
+  readonly isAmountRequested?: boolean;
+  /** Whether a payee is an invoice's link. */
+  readonly isInvoice?: boolean;
+  /** The check for repeats, if the call has one. */
+  readonly guard?: StoreGuard | undefined;
   /** Runs before the call uses the network, unless the store already shows that the key cannot pay these terms. */
   readonly onAdmitted?: () => Promise<void>;
   /** Runs just before a transaction is stored, when the outputs and open payments are current. It may reject the transaction. */
@@ -69,6 +75,26 @@ export interface Intent extends NamedTerms, RepeatOptions {
   /** The offer being accepted, if the payment is a swap. */
   readonly taken?: TakenOffer | undefined;
 }
+
+/** A payment that is compared with earlier ones. All sweeps of a token to one recipient are equal. */
+export interface RepeatOrder
+  extends Pick<
+    Intent,
+    "id" | "terms" | "paymentRequestId" | "requestIds" | "isAmountRequested" | "isInvoice"
+  > {
+  readonly isSweep?: boolean | undefined;
+}
+
+/** Keeps a call from storing a payment that repeats another. Both methods throw SdkError `RepeatedPayment`. */
+export interface StoreGuard {
+  /** Rejects the payment early, before it costs a prompt, a query or a merge. */
+  check(): Promise<void>;
+  /** Checks the payment, and stores it atomically with that check. `store` must pass its argument to `Journal.apply`, and may run again. */
+  store<T>(signal: AbortSignal | undefined, store: (revision?: number) => Promise<T>): Promise<T>;
+}
+
+/** The guard of a call that is not checked. */
+export const UNGUARDED: StoreGuard = { check: async () => {}, store: (_signal, store) => store() };
 
 /**
  * Returns whether the transaction stored by an earlier call can be reused for this intent. The record's newest

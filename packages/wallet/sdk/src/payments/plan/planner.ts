@@ -1,7 +1,7 @@
 import { GIFT_CODE_SUBADDRESS } from "@mobilecoin-ts/account";
 import { equalBytes } from "@mobilecoin-ts/crypto";
 import type { RandomBytes } from "@mobilecoin-ts/curve";
-import { sciKeyImage } from "@mobilecoin-ts/transaction";
+import { type Amount, sciKeyImage } from "@mobilecoin-ts/transaction";
 import { isGift, type UnverifiedTxOut, type WalletTxOut } from "../../account/outputs/wallet-tx-out.ts";
 import { formatTokenAmount } from "../../amounts.ts";
 import { SdkError } from "../../error.ts";
@@ -13,6 +13,7 @@ import type {
   PaymentReads,
   PrefetchOptions,
 } from "../../network/ledger-access.ts";
+import { requireUsualFee } from "../../network/usual-fees.ts";
 import { FIRST_FILTERED_TOKEN_ID } from "../../scan/check-outputs.ts";
 import { type AccountKeys, viewKeyOf } from "../../signing/account-keys.ts";
 import type { LedgerReader } from "../evidence/ledger-reader.ts";
@@ -75,6 +76,8 @@ export interface PlannerOptions {
   readonly tombstoneDistance: bigint;
   readonly knownBlockCount?: (() => bigint) | undefined;
   readonly targetOutputCount?: number | undefined;
+  /** See `OpenOptions.acceptsUnusualFees`. */
+  readonly acceptsUnusualFees?: boolean | undefined;
 }
 
 export interface PlanOptions {
@@ -310,6 +313,13 @@ export class Planner {
     return network.prefetch?.({ addresses, chooseTombstone, signal }) ?? network;
   }
 
+  /** Checks a new transaction's fee against the caller's limits, or else against the usual fee. @throws SdkError `FeeTooHigh`. */
+  checkFee(fee: Amount, limits: Pick<Intent, "fee" | "maxFee">): void {
+    requireAcceptableFee(fee.value, limits);
+    const isAllowed = fee.value <= (limits.maxFee ?? limits.fee ?? 0n);
+    if (!isAllowed && !this.#options.acceptsUnusualFees) requireUsualFee(fee);
+  }
+
   /**
    * Returns the plan for an intent.
    *
@@ -329,7 +339,7 @@ export class Planner {
     const network = await stateForRings(options.reads ?? this.#options.network, syncedCount);
     this.consensusHeight = network.blockCount;
     const fee = intent.fee ?? minimumFeeOf(network, taken?.tokenId ?? tokenId);
-    requireAcceptableFee(fee, intent);
+    this.checkFee({ value: fee, tokenId: taken?.tokenId ?? tokenId }, intent);
     if (purpose === "fundGift") requireClaimable(terms, network);
     const isSweep = SWEEPS.includes(purpose);
     // Sweeps and merges pay the fee out of their amount, and swaps pay it out of the token that they receive.

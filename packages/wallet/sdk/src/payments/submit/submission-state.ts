@@ -7,7 +7,7 @@ import type { Tx } from "@mobilecoin-ts/transaction";
 import type { NetworkState } from "../../network/ledger-access.ts";
 import type { PaymentRecord } from "../journal/state.ts";
 import type { RepeatOptions } from "../model/terms.ts";
-import type { Intent } from "../plan/intent.ts";
+import type { Intent, StoreGuard } from "../plan/intent.ts";
 
 /**
  * The maximum number of times that a transaction is rebuilt because of a rejection or an output key collision. Without
@@ -19,6 +19,8 @@ export const MAX_REBUILDS = 10;
 export interface SubmissionTask extends RepeatOptions {
   /** The intent from which transactions are built as needed. */
   readonly intent?: Intent;
+  /** The check before a stored transaction is sent. An intent has its own. */
+  readonly guard?: StoreGuard | undefined;
   /** The stored attempt to send. */
   readonly attemptId?: string | undefined;
   /** Whether the submission only continues a payment that is already pending. */
