@@ -13,6 +13,7 @@ import {
 import { describeReleases, extractArchive } from "./released.ts";
 
 const MINUTE = 60_000;
+const WEEK = 7 * 24 * 60 * MINUTE;
 
 afterEach(() => void vi.useRealTimers());
 
@@ -41,11 +42,17 @@ describeReleases(
       expect(service.ledger.proposed).toEqual([]);
     });
 
-    test("after ten minutes, only the payment that no response has named rejects its repeat", async () => {
-      await using service = await restartService(released, 11 * MINUTE);
+    test("until seven days have passed, only the payment that no response has named rejects its repeat", async () => {
+      await using service = await restartService(released, WEEK - MINUTE);
       const { client, unnamed, named } = service;
       await expect(client.pay(unnamed.request)).rejects.toThrow(nameLog(unnamed.logId));
       expect(await client.pay(named.request)).not.toBe(named.logId);
+    });
+
+    test("after seven days, an equal request is paid", async () => {
+      await using service = await restartService(released, WEEK);
+      const { request, logId } = service.unnamed;
+      expect(await service.client.pay(request)).not.toBe(logId);
     });
   },
   UNREPORTED_ARCHIVE,

@@ -19,7 +19,7 @@ export const REQUEST_ERRORS = {
   TransactionSuperseded:
     "The transaction cannot land, but another one has made its payment or may still make it. Do not pay again.",
   RepeatedPayment:
-    "The request has no idempotency key, and repeats a payment whose result did not reach its client. Do not pay again: check the log in `data.transaction_log_id`.",
+    "The request has no idempotency key, and repeats a payment whose result did not reach its client, and that is undecided or landed in the last seven days. Do not pay again: check the log in `data.transaction_log_id`.",
   DeadlineExceeded:
     "The caller's deadline passed. Unless `data.outcome` is `unknown`, nothing was sent and nothing will be.",
   UnknownCursor: "The cursor is malformed, or resuming from it would skip or repeat events.",
