@@ -84,6 +84,7 @@ async function fundAccounts(ledger: NetworkAccess, { info }: DevnetFog): Promise
         account: devnetAccount(i),
         network: ledger,
         store: memoryStore(),
+        acceptsUnusualFees: true,
       });
       const payment = await wallet.pay(
         { to: devnetFogAccount(i, info).defaultSubaddress, amount: FUNDS },

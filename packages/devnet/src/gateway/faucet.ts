@@ -52,7 +52,14 @@ export class Faucet implements AsyncDisposable {
     seen: Pick<SeenBlocks, "until">,
   ): Promise<Faucet> {
     const account = devnetAccount(DEVNET_ACCOUNT_COUNT - 1);
-    return new Faucet(plan, await openWallet({ account, network: ledger, store: memoryStore() }), seen);
+    // A devnet can have any fee, so that apps can test how they handle it.
+    const wallet = await openWallet({
+      account,
+      network: ledger,
+      store: memoryStore(),
+      acceptsUnusualFees: true,
+    });
+    return new Faucet(plan, wallet, seen);
   }
 
   /**

@@ -36,6 +36,7 @@ export async function prepareMining(
     account: devnetAccount(DEVNET_ACCOUNT_COUNT - 1),
     network: ledger,
     store: memoryStore(),
+    acceptsUnusualFees: true,
   });
   const payment = await wallet.pay(
     { to: wallet.address, amount: 1n },
