@@ -4,7 +4,7 @@ import { InvalidArgumentError, Option } from "commander";
 export function maxFeeOption(): Option {
   return new Option(
     "--max-fee <decimal>",
-    "fail if the fee of a transaction is higher than this, in the token's unit",
+    "fail if the fee of a transaction is higher than this, in the token's unit (default: ten times the usual fee of MOB or eUSD)",
   );
 }
 

@@ -2,6 +2,7 @@ import { reasonOf } from "@mobilecoin-ts/runtime";
 import { formatTokenAmount, SdkError } from "@mobilecoin-ts/sdk";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import type { Terminal } from "../terminal/terminal.ts";
+import { describeHighFee } from "./fee-limit.ts";
 
 /** Returns a callback that prints the reason for a retry. Each distinct reason is printed only once. */
 export function retryReporter(
@@ -17,17 +18,24 @@ export function retryReporter(
   };
 }
 
-/** Returns an error in which any `FeeTooHigh` message uses the token's unit and omits the SDK's option name. */
-export function formatFees(error: unknown, tokenId: bigint, network: TokenSource): unknown {
+/**
+ * Returns an error in which any `FeeTooHigh` message uses the token's unit and the command's option name.
+ *
+ * @param maxFee The value of `--max-fee`.
+ */
+export function formatFees(error: unknown, tokenId: bigint, network: TokenSource, maxFee?: bigint): unknown {
   if (!(error instanceof SdkError)) return error;
   const { code, data, retryable } = error;
   if (code === "FeeTooHigh") {
-    const [fee, limit] = [data.fee, data.maxFee].map((value) =>
-      formatTokenAmount(BigInt(value ?? 0), tokenId, network),
-    );
-    return new SdkError("FeeTooHigh", `the fee is ${fee}, but at most ${limit} was approved`, { data });
+    const fee = BigInt(data.fee ?? 0);
+    const format = (value: bigint) => formatTokenAmount(value, tokenId, network);
+    const message =
+      data.maxFee === undefined || data.maxFee === maxFee
+        ? describeHighFee({ value: fee, tokenId }, maxFee, network)
+        : `the fee is ${format(fee)}, but at most ${format(BigInt(data.maxFee))} was approved`;
+    return new SdkError("FeeTooHigh", message, { data });
   }
-  const cause = formatFees(error.cause, tokenId, network);
+  const cause = formatFees(error.cause, tokenId, network, maxFee);
   if (cause === error.cause) return error;
   return new SdkError(code, error.message.replace(reasonOf(error.cause), reasonOf(cause)), {
     data,

@@ -9,6 +9,7 @@ import { interruptible } from "../../../core/interruptible.ts";
 import { networkOption, trustedNetwork } from "../../../network/trusted-network.ts";
 import { collectList, logOption } from "../../../options/environment.ts";
 import { IgnoredOption } from "../../../options/ignored-option.ts";
+import { maxFeeOption } from "../../../options/payment-options.ts";
 import { required } from "../../../options/service-options.ts";
 import { parseBlockIndex } from "../../../options/shared-options.ts";
 import { readAccounts } from "../../../reference/key-directory.ts";
@@ -26,6 +27,7 @@ interface DistributionOptions {
   readonly addTxDelayMs: number;
   readonly fogKeysSubdir: string;
   readonly peer: readonly string[];
+  readonly maxFee?: string;
   readonly dryRun?: boolean;
   readonly network?: string;
   readonly log: string;
@@ -95,6 +97,7 @@ export function addFogDistributionCommand(program: Command, { terminal }: Comman
         .default([], "none"),
     )
     .option("--dry-run", "count the outputs to transfer without sending anything")
+    .addOption(maxFeeOption())
     .addOption(networkOption())
     .addOption(logOption())
     .action(async (options: DistributionOptions) => {
@@ -149,8 +152,11 @@ class Distribution {
   }
 
   async #transferOutputs(account: AccountKey, signal: AbortSignal): Promise<void> {
-    const { createIdempotencyKey, memoryStore, openWallet } = await import("@mobilecoin-ts/sdk");
-    const { numTxToSend, tombstoneBlock: tombstoneDistance, addTxDelayMs, dryRun } = this.#options;
+    const { createIdempotencyKey, memoryStore, openWallet, parseTokenAmount } = await import(
+      "@mobilecoin-ts/sdk"
+    );
+    const { requireAllowedFee } = await import("../../../wallet/fee-limit.ts");
+    const { numTxToSend, tombstoneBlock: tombstoneDistance, addTxDelayMs, dryRun, maxFee } = this.#options;
     await using wallet = await openWallet({
       network: this.#ledger,
       account,
@@ -165,6 +171,8 @@ class Distribution {
       await sleep(addTxDelayMs, undefined, { signal });
       const { value, tokenId } = amount;
       const fee = minimumFees.get(tokenId) ?? 0n;
+      const limit = maxFee === undefined ? undefined : parseTokenAmount(maxFee, tokenId);
+      requireAllowedFee({ value: fee, tokenId }, limit, undefined);
       await wallet.pay(
         { to: payee.defaultSubaddress, amount: value - fee, tokenId },
         { idempotencyKey: createIdempotencyKey(), fee, inputs: [txOut.publicKey], signal },

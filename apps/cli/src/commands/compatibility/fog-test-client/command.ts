@@ -11,6 +11,7 @@ import type { CommandContext } from "../../../context/command-context.ts";
 import { networkOption, trustedNetwork } from "../../../network/trusted-network.ts";
 import { collectList, logOption } from "../../../options/environment.ts";
 import { IgnoredOption } from "../../../options/ignored-option.ts";
+import { maxFeeOption } from "../../../options/payment-options.ts";
 import { required, uriOf } from "../../../options/service-options.ts";
 import { parseBlockIndex, parseSeconds } from "../../../options/shared-options.ts";
 import { readAccounts } from "../../../reference/key-directory.ts";
@@ -40,6 +41,7 @@ interface TestOptions {
   /** False if `--no-memos` is passed. */
   readonly memos: boolean;
   readonly tokenIds: readonly string[];
+  readonly maxFee?: string;
   readonly network?: string;
   readonly log: string;
 }
@@ -140,6 +142,7 @@ export function addFogTestClientCommand(program: Command, { terminal }: CommandC
         .default(["0"], "0")
         .argParser((text: string) => text.split(",")),
     )
+    .addOption(maxFeeOption())
     .addOption(networkOption())
     .addOption(logOption())
     .action(async (options: TestOptions) => {
@@ -255,6 +258,7 @@ class Probe {
       balancePollingWait,
       memos,
       measureAfterDeadline,
+      maxFee,
     } = this.#options;
     const before = (await to.sync({ signal })).balance(tokenId).total;
     let tx: Tx | undefined;
@@ -264,11 +268,23 @@ class Probe {
     });
     const deadline = AbortSignal.timeout(consensusWait * 1_000);
     const limit = measureAfterDeadline === true ? signal : AbortSignal.any([signal, deadline]);
-    const { createIdempotencyKey } = await import("@mobilecoin-ts/sdk");
+    const { createIdempotencyKey, parseTokenAmount } = await import("@mobilecoin-ts/sdk");
+    const { requireAllowedFee } = await import("../../../wallet/fee-limit.ts");
     try {
+      const fee = await from.minimumFee(tokenId);
+      requireAllowedFee(
+        { value: fee, tokenId },
+        maxFee === undefined ? undefined : parseTokenAmount(maxFee, tokenId),
+        undefined,
+      );
       const payment = await from.pay(
         { to: to.address, amount: value, tokenId },
-        { idempotencyKey: createIdempotencyKey(), ...(memos ? {} : { memos: "none" }), signal },
+        {
+          idempotencyKey: createIdempotencyKey(),
+          maxFee: { value: fee, tokenId },
+          ...(memos ? {} : { memos: "none" }),
+          signal,
+        },
       );
       const block = await payment.confirmed({ signal: limit });
       while (to.blockCount <= block) {

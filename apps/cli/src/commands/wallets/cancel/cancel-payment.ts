@@ -14,6 +14,7 @@ import type { WalletOptions } from "../../../options/wallet-options.ts";
 import { confirm } from "../../../terminal/confirm.ts";
 import { printJson, printLine, type Terminal } from "../../../terminal/terminal.ts";
 import { checkConfirmation } from "../../../wallet/confirmation.ts";
+import { requireAllowedFee } from "../../../wallet/fee-limit.ts";
 import { findReportedOutcome, MAY_COMPLETE } from "../../../wallet/payment-failure.ts";
 import { formatFees, retryReporter } from "../../../wallet/payment-messages.ts";
 import { formatWalletFlags, idempotencyKeyFlag } from "../../../wallet/suggested-flags.ts";
@@ -158,8 +159,9 @@ async function sendCancellation(
     (highest, { state, fee: { value } }) => (state === "open" && value > highest ? value : highest),
     await wallet.minimumFee(tokenId),
   );
-  const limit = options.maxFee === undefined ? fee : parseTokenAmount(options.maxFee, tokenId, network);
-  if (fee > limit) throw new UserError(`the fee is ${format(fee)}, but --max-fee is ${format(limit)}`);
+  const maxFee =
+    options.maxFee === undefined ? undefined : parseTokenAmount(options.maxFee, tokenId, network);
+  requireAllowedFee({ value: fee, tokenId }, maxFee, network);
   if (outcome === "unpaid")
     terminal.err.write("The payment has failed. A cancellation makes sure that its key can never pay.\n");
   terminal.err.write(`Fee to cancel  ${format(fee)}\n`);

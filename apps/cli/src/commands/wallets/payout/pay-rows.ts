@@ -1,6 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { UserError } from "@mobilecoin-ts/operations";
 import { readOutcome, SdkError } from "@mobilecoin-ts/sdk";
+import { isRepeatedPayment, type RepeatCheck, readStoredOutcome } from "@mobilecoin-ts/sdk/internal/values";
 import type { WalletOptions } from "../../../options/wallet-options.ts";
 import { Progress } from "../../../terminal/progress.ts";
 import type { Terminal } from "../../../terminal/terminal.ts";
@@ -14,6 +15,7 @@ import { describeResult, type RowResult } from "./result-file.ts";
 import type { TokenTotal } from "./review-payout.ts";
 import { describeRenamed, explainConflict, RESTORE_ROWS } from "./row-conflicts.ts";
 import { rejectProblems } from "./row-problems.ts";
+import { REPEAT_ADVICE } from "./row-repeats.ts";
 import type { RunPayments } from "./run-payments.ts";
 
 export const RESUME = "repeat the command with the same run name, which pays no row twice";
@@ -29,6 +31,7 @@ interface Payout {
   readonly totals: readonly TokenTotal[];
   readonly results: Map<PlannedRow, RowResult>;
   readonly options: WalletOptions & { readonly from: string };
+  readonly createCheck: (row: PlannedRow) => RepeatCheck | undefined;
 }
 
 /**
@@ -68,6 +71,13 @@ export async function payRows(payout: Payout): Promise<void> {
       if (cause instanceof UserError) throw cause;
       const isUnpaid = results.get(row)?.status === "unpaid";
       const outcome = isUnpaid ? "was not paid" : "is not confirmed, and may be paid";
+      if (isRepeatedPayment(cause)) {
+        const history = `mobilecoin activity ${options.from}${formatWalletFlags(options)}`;
+        throw new UserError(
+          `the payout stopped, because row ${row.number} may repeat a new payment outside this run; the row ${outcome}`,
+          { advice: `find that payment with "${history}"; ${REPEAT_ADVICE}` },
+        );
+      }
       const remedy = isUnpaid ? explainUnpayable(cause)?.remedy : undefined;
       throw new UserError(`the payout stopped, because row ${row.number} ${outcome}`, {
         cause: formatFees(cause, row.amount.tokenId, session.network),
@@ -79,16 +89,17 @@ export async function payRows(payout: Payout): Promise<void> {
 
 /** Pays a row and waits for its block. It retries for as long as it loses to another machine's payments of the run. */
 async function payRow(
-  { session: { wallet, network, signal }, terminal, payments, totals }: Payout,
+  { session: { wallet, network, signal }, terminal, payments, totals, createCheck }: Payout,
   row: PlannedRow,
 ) {
   const { to, amount } = row;
   const maxFee = totals.find(({ tokenId }) => tokenId === amount.tokenId)?.feePerRow ?? 0n;
   const waiting = { signal, onRetry: retryReporter(terminal, amount.tokenId, network) };
+  const repeats = createCheck(row);
   for (;;) {
     const { paidCount } = payments;
     try {
-      const payment = await wallet.pay({ to, amount }, { ...row.options, maxFee, ...waiting });
+      const payment = await wallet.pay({ to, amount }, { ...row.options, maxFee, repeats, ...waiting });
       await payment.confirmed(waiting);
       return payment;
     } catch (error) {
@@ -114,7 +125,11 @@ async function recordFailure(
       results.set(one, { ...(await describeResult(one, undefined)), status: "unknown", alreadyPaid: false });
     return;
   }
-  if (readOutcome(error).outcome === "unpaid") results.set(row, await describeResult(row, undefined));
+  // The outcome of `RepeatedPayment` describes the earlier payment.
+  const outcome = isRepeatedPayment(error)
+    ? await readStoredOutcome(wallet, row.idempotencyKey)
+    : readOutcome(error).outcome;
+  if (outcome === "unpaid") results.set(row, await describeResult(row, undefined));
 }
 
 function suggestMerge(error: unknown, options: Payout["options"]): string {

@@ -16,7 +16,8 @@ import type { WalletSession } from "../../../wallet/wallet-session.ts";
 import type { PayoutRow } from "./read-list.ts";
 import { describeRenamed, describeStop, explainConflict, RESTORE_ROWS } from "./row-conflicts.ts";
 import { rejectProblems } from "./row-problems.ts";
-import { type KeyedRow, RunPayments, type Transfer } from "./run-payments.ts";
+import { RowRepeats } from "./row-repeats.ts";
+import { type KeyedRow, RunPayments } from "./run-payments.ts";
 
 /** The delays in milliseconds between the syncs of a wallet that is behind the network. */
 const SYNC_DELAYS_MS = [0, 100, 200, 400, 800, 1600, 3200];
@@ -33,8 +34,7 @@ export interface PayoutPlan {
   readonly payments: RunPayments;
   /** The number of this run's paid or pending payments that match no row, because rows were deleted or edited. */
   readonly unlistedPayments: number;
-  /** The remaining rows that another run has recently paid or is paying, each with that payment. */
-  readonly repeated: ReadonlyMap<PlannedRow, Transfer>;
+  readonly repeats: RowRepeats;
 }
 
 /**
@@ -109,7 +109,8 @@ export async function planPayout(
     );
   }
   rejectProblems(problems, `${RESTORE_ROWS}; this command sent no new payment`);
-  return { rows, payments, unlistedPayments: unlisted.size, repeated: payments.findRepeated(remaining) };
+  const repeats = await RowRepeats.find(wallet, keys, remaining);
+  return { rows, payments, unlistedPayments: unlisted.size, repeats };
 }
 
 /** Waits briefly until the wallet has a number of blocks. A payment in a missing block could be repeated under another id. */

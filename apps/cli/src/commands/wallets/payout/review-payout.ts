@@ -2,15 +2,14 @@ import { UserError } from "@mobilecoin-ts/operations";
 import { formatTokenAmount } from "@mobilecoin-ts/sdk";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { tableLines } from "../../../terminal/terminal.ts";
+import { requireAllowedFee } from "../../../wallet/fee-limit.ts";
 import { parseAmountOption, resolveToken } from "../../../wallet/token-option.ts";
 import type { WalletSession } from "../../../wallet/wallet-session.ts";
 import type { PayoutPlan, PlannedRow } from "./plan-payout.ts";
 import { formatRows } from "./row-problems.ts";
+import type { KeyedRow } from "./run-payments.ts";
 
 export const NOT_SENT = "this command sent no new payment";
-
-/** The age up to which `--yes` does not repeat another run's payment. Weekly wages are older than this. */
-const REPEAT_MS = 2 * 24 * 60 * 60 * 1000;
 
 /** The cost of one token's rows that are not paid yet, in smallest units. */
 export interface TokenTotal {
@@ -60,12 +59,9 @@ export function requireAffordable(
   const selected = resolveToken(token, network);
   for (const { tokenId, amount, feePerRow, fees, balance } of totals) {
     const format = (value: bigint) => formatTokenAmount(value, tokenId, network);
-    const limit = maxFee === undefined ? feePerRow : parseAmountOption(maxFee, tokenId, selected, network);
-    if (feePerRow > limit) {
-      throw new UserError(`the fee is ${format(feePerRow)} per row, but --max-fee is ${format(limit)}`, {
-        advice: `raise --max-fee or retry later, with the same run name; ${NOT_SENT}`,
-      });
-    }
+    const limit = maxFee === undefined ? undefined : parseAmountOption(maxFee, tokenId, selected, network);
+    const advice = `allow the fee of each row with --max-fee or retry later, with the same run name; ${NOT_SENT}`;
+    requireAllowedFee({ value: feePerRow, tokenId }, limit, network, advice);
     if (amount + fees > balance) {
       throw new UserError(
         `insufficient funds: the remaining rows need ${format(amount + fees)} including fees, but the balance is ${format(balance)}`,
@@ -75,19 +71,8 @@ export function requireAffordable(
   }
 }
 
-/** Checks a plan whose warnings no person reads. @throws UserError if it is likely to repeat earlier payments. */
-export function rejectRepeats({ rows, repeated, unlistedPayments }: PayoutPlan): void {
-  // A payment without an age is open, or is in a block without a timestamp.
-  const recent = [...repeated].filter(([, { ageMs = 0 }]) => ageMs < REPEAT_MS).map(([{ number }]) => number);
-  if (recent.length > 0) {
-    throw new UserError(
-      `${formatRows(recent)} would repeat what another run is paying, or may have paid in the last two days`,
-      {
-        advice: `to resume that payout, pass its name to --run; to pay again on purpose, add --allow-repeats; ${NOT_SENT}`,
-      },
-    );
-  }
-
+/** Checks a plan whose warnings no person reads. @throws UserError if it may pay a row whose address was edited. */
+export function rejectEditedRows({ rows, unlistedPayments }: PayoutPlan): void {
   const added = rows.filter(
     ({ id, earlier }) => id === undefined && (earlier?.outcome ?? "unpaid") === "unpaid",
   );
@@ -104,7 +89,7 @@ export function rejectRepeats({ rows, repeated, unlistedPayments }: PayoutPlan):
 /** Returns the summary that the user confirms, below the rows in `heading`. */
 export function describePlan(
   heading: readonly (readonly string[])[],
-  { rows, unlistedPayments, repeated }: PayoutPlan,
+  { rows, unlistedPayments, repeats }: PayoutPlan,
   totals: readonly TokenTotal[],
   idOption: string | undefined,
   network: TokenSource,
@@ -140,24 +125,30 @@ export function describePlan(
     lines.push("note: the file has no id column, so a row with an edited address is a new payment");
   // Adding ids to a run that has started would change the keys of its rows.
   if (isNewRun && idOption !== undefined) lines.push(`note: to identify rows by id, add ${idOption}`);
-  if (repeated.size > 0) lines.push(...describeRepeated(repeated));
+  if (repeats.warnings.size > 0) lines.push(...describeRepeats(repeats));
   return `${lines.join("\n")}\n`;
 }
 
-function describeRepeated(repeated: PayoutPlan["repeated"]): readonly string[] {
-  const groups = Map.groupBy(repeated, ([, { blockIndex, paidAt }]) => {
-    if (blockIndex === undefined) return "not confirmed yet";
-    return `paid on ${paidAt?.toISOString().slice(0, 10) ?? "an unknown date"}`;
-  });
+function describeRepeats({ warnings }: PayoutPlan["repeats"]): readonly string[] {
+  const groups = new Map<string, Set<KeyedRow>>();
+  for (const [row, repeats] of warnings) {
+    for (const { blockIndex, paidAt, amount } of repeats) {
+      const date = paidAt === undefined ? "an unknown date" : new Date(paidAt).toISOString().slice(0, 10);
+      const pending =
+        amount?.value === row.amount.value ? "not confirmed yet" : "another amount is not confirmed yet";
+      const status = blockIndex === undefined ? pending : `paid on ${date}`;
+      groups.set(status, (groups.get(status) ?? new Set<KeyedRow>()).add(row));
+    }
+  }
   return [
-    "warning: the same amounts were recently sent to the same recipients under another run name",
-    ...[...groups].map(([status, group]) => `  ${status}: ${describeRows(group.map(([row]) => row))}`),
-    "  this run would pay them again; if you meant to resume that payout, correct --run",
+    "warning: the same amounts were recently sent to the same recipients, under another run name or outside a payout",
+    ...[...groups].map(([status, rows]) => `  ${status}: ${describeRows([...rows])}`),
+    "  this run would pay them again; if you meant to resume a payout, correct --run",
   ];
 }
 
 /** Returns a count with row ranges, such as `4 (rows 2-4, 7)`. */
-function describeRows(rows: readonly PlannedRow[]): string {
+function describeRows(rows: readonly KeyedRow[]): string {
   if (rows.length === 0) return "0";
   return `${rows.length} (${formatRows(rows.map(({ number }) => number))})`;
 }

@@ -5,19 +5,12 @@ import { type PayoutKey, type PayoutKeys, readIntentId } from "@mobilecoin-ts/sd
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import type { PayoutRow } from "./read-list.ts";
 
-/** The age up to which another run's payment suggests a mistyped run name. Monthly wages are older than this. */
-const RECENT_MS = 14 * 24 * 60 * 60 * 1000;
-
 export type KeyedRow = PayoutRow & PayoutKey;
 
 /** A payment or a row, reduced to the fields that a memo records. */
 export interface Transfer extends Amount {
   /** The block of a paid payment. */
   readonly blockIndex?: bigint;
-  /** The time of that block, if known. */
-  readonly paidAt?: Date | undefined;
-  /** The milliseconds since `paidAt`, when the wallet reported the payment. */
-  readonly ageMs?: number | undefined;
   readonly paymentIntentId: bigint;
   /** The recipient's address hash, in hex. */
   readonly recipient: string;
@@ -30,8 +23,6 @@ export class RunPayments {
   readonly #rows: ReadonlyMap<bigint, Transfer>;
   /** The payments that the ledger's memos show, by payment intent id. */
   readonly #paid = new Map<bigint, Transfer>();
-  /** The recent payments of other runs, by payment intent id. */
-  readonly #others = new Map<bigint, Transfer>();
   readonly #verified = new Set<bigint>();
 
   constructor(wallet: OpenWallet, keys: PayoutKeys, rows: readonly KeyedRow[]) {
@@ -48,20 +39,14 @@ export class RunPayments {
         const memo = state === "unclaimed" ? undefined : output.memo;
         if (memo?.kind !== "destinationWithPaymentIntentId") return;
         const { paymentIntentId, recipientHash, totalOutlay, fee } = memo;
-        const amount = { value: totalOutlay - fee, tokenId: output.amount.tokenId };
-        const paidAt =
-          output.receivedAt === undefined ? undefined : new Date(Number(output.receivedAt) * 1000);
-        const ageMs = paidAt === undefined ? undefined : Date.now() - paidAt.getTime();
-        const payment = {
-          ...amount,
+        if (!keys.includes(paymentIntentId)) return;
+        this.#paid.set(paymentIntentId, {
+          value: totalOutlay - fee,
+          tokenId: output.amount.tokenId,
           paymentIntentId,
           recipient: bytesToHex(recipientHash),
           blockIndex: output.blockIndex,
-          paidAt,
-          ageMs,
-        };
-        if (keys.includes(paymentIntentId)) this.#paid.set(paymentIntentId, payment);
-        else if ((ageMs ?? 0) < RECENT_MS) this.#others.set(paymentIntentId, payment);
+        });
       },
       payment: () => {},
     });
@@ -84,12 +69,13 @@ export class RunPayments {
 
   /** Returns the payments for which no row has the same id, address and amount. */
   listUnlisted(): readonly Transfer[] {
-    const open = this.#listOpen().filter(({ paymentIntentId }) => this.#keys.includes(paymentIntentId));
-    return [...this.#paid.values(), ...open].filter(({ paymentIntentId, recipient, value, tokenId }) => {
-      const row = this.#rows.get(paymentIntentId);
-      const isListed = row?.recipient === recipient && row.value === value && row.tokenId === tokenId;
-      return !isListed && !this.#verified.has(paymentIntentId);
-    });
+    return [...this.#paid.values(), ...this.#listOpen()].filter(
+      ({ paymentIntentId, recipient, value, tokenId }) => {
+        const row = this.#rows.get(paymentIntentId);
+        const isListed = row?.recipient === recipient && row.value === value && row.tokenId === tokenId;
+        return !isListed && !this.#verified.has(paymentIntentId);
+      },
+    );
   }
 
   /** Returns the rows that may have been paid under another identity, each with an unlisted payment to its address. */
@@ -103,29 +89,13 @@ export class RunPayments {
     );
   }
 
-  /** Returns the rows whose address and amount match a recent or open payment of another run, each with the latest one. */
-  findRepeated<Row extends KeyedRow>(rows: readonly Row[]): ReadonlyMap<Row, Transfer> {
-    const identify = (recipient: string, { value, tokenId }: Amount) => `${recipient} ${value} ${tokenId}`;
-    const paid = [...this.#others.values()].sort((a, b) => Number(a.blockIndex) - Number(b.blockIndex));
-    const open = this.#listOpen().filter(({ paymentIntentId }) => !this.#keys.includes(paymentIntentId));
-    const latest = new Map(
-      [...paid, ...open].map((payment) => [identify(payment.recipient, payment), payment]),
-    );
-    return new Map(
-      rows.flatMap((row) => {
-        const payment = latest.get(identify(hashAddress(row.to), row.amount));
-        return payment === undefined ? [] : [[row, payment]];
-      }),
-    );
-  }
-
-  /** Returns the open payments of all runs, including the stopped ones that may still land. */
+  /** Returns the run's open payments, including the stopped ones that may still land. */
   #listOpen(): readonly Transfer[] {
     const { openPayments } = this.#wallet;
     const { abandonedPayments } = this.#wallet[INTERNALS];
     return [...openPayments, ...abandonedPayments].flatMap(({ id, recipients, amount: value, tokenId }) => {
       const paymentIntentId = readIntentId(id);
-      if (paymentIntentId === undefined) return [];
+      if (paymentIntentId === undefined || !this.#keys.includes(paymentIntentId)) return [];
       return recipients.map((to) => ({ value, tokenId, paymentIntentId, recipient: hashAddress(to) }));
     });
   }

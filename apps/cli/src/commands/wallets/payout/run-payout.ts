@@ -4,7 +4,7 @@ import { requireFreeOutput, requireWritableOutput, writeOutput } from "../../../
 import type { WalletOptions } from "../../../options/wallet-options.ts";
 import { confirm } from "../../../terminal/confirm.ts";
 import { printJson, printLine } from "../../../terminal/terminal.ts";
-import { checkConfirmation } from "../../../wallet/confirmation.ts";
+import { canAsk, checkConfirmation } from "../../../wallet/confirmation.ts";
 import { resolveScope } from "../../../wallet/wallet-scope.ts";
 import { withWallet } from "../../../wallet/wallet-session.ts";
 import { requirePayable } from "./check-rows.ts";
@@ -13,7 +13,7 @@ import { lockPayouts } from "./payout-lock.ts";
 import { type PayoutPlan, type PlannedRow, planPayout } from "./plan-payout.ts";
 import { type ListOptions, readList } from "./read-list.ts";
 import { describeResult, formatResults, isResultFile, type RowResult } from "./result-file.ts";
-import { describePlan, NOT_SENT, rejectRepeats, requireAffordable, sumTotals } from "./review-payout.ts";
+import { describePlan, NOT_SENT, rejectEditedRows, requireAffordable, sumTotals } from "./review-payout.ts";
 
 export interface PayoutOptions extends WalletOptions, ListOptions {
   readonly from: string;
@@ -56,22 +56,24 @@ export async function runPayout(
     const network = `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`;
     const heading = Object.entries({ Network: network, From: account, Run: run });
     terminal.err.write(describePlan(heading, plan, totals, list.idOption, scope.network));
-    if (options.yes && !options.allowRepeats) rejectRepeats(plan);
-    requireAffordable(totals, options, scope.network);
-    if (
-      !isConfirmed &&
-      totals.length > 0 &&
-      !(await confirm(terminal, "Send these payments?", session.signal))
-    ) {
-      throw new UserError("the payout was not confirmed", { advice: NOT_SENT });
+    // A devnet asks only about repeats.
+    const { repeats } = plan;
+    const hasQuestion = !isConfirmed || (repeats.rejected.length > 0 && !options.allowRepeats);
+    const asks = !dryRun && hasQuestion && totals.length > 0 && canAsk(scope, options);
+    if (!options.allowRepeats) {
+      if (dryRun ? options.yes : !asks) repeats.requireNone();
+      if (options.yes) rejectEditedRows(plan);
     }
+    requireAffordable(totals, options, scope.network);
+    if (asks && !(await confirm(terminal, "Send these payments?", session.signal)))
+      throw new UserError("the payout was not confirmed", { advice: NOT_SENT });
 
     const results = new Map<PlannedRow, RowResult>();
     for (const row of plan.rows) results.set(row, await describeResult(row, row.earlier));
     const report = () => {
       const rows = [...results.values()];
       const { unlistedPayments } = plan;
-      const repeatedRows = [...plan.repeated.keys()].map(({ number }) => number);
+      const repeatedRows = [...repeats.warnings.keys()].map(({ number }) => number);
       const resultFile = dryRun ? undefined : output;
       if (options.json)
         printJson(terminal, { run, dryRun, resultFile, totals, unlistedPayments, repeatedRows, rows });
@@ -85,8 +87,10 @@ export async function runPayout(
     );
     writeOutput(output, formatResults(provisional), rule);
     await session.approve();
+    const createCheck = (row: PlannedRow) =>
+      options.allowRepeats ? undefined : repeats.createCheck(row, asks);
     try {
-      await payRows({ session, terminal, payments: plan.payments, totals, results, options });
+      await payRows({ session, terminal, payments: plan.payments, totals, results, options, createCheck });
     } finally {
       markUncertain(plan, results);
       report();

@@ -9,10 +9,11 @@ import { STANDARD_SUBADDRESSES } from "../../../wallet/subaddress-store.ts";
 /** A payment recipient. If it was parsed from a payment request, it includes the request's details. */
 export interface Recipient {
   readonly address: PublicAddress;
+  /** The code or link of a payment request. */
+  readonly code?: string;
   /** The requested amount in the token's smallest unit, or undefined if no amount was requested. */
   readonly amount: bigint | undefined;
   readonly tokenId: bigint | undefined;
-  readonly paymentRequestId: bigint | undefined;
 }
 
 /**
@@ -47,21 +48,20 @@ export async function readRecipient(
       address: index === undefined ? key.defaultSubaddress : key.subaddress(index),
       amount: undefined,
       tokenId: undefined,
-      paymentRequestId: undefined,
     };
   }
   const content = readCode(text, store);
   if (content.kind === "publicAddress") {
-    return { address: content.address, amount: undefined, tokenId: undefined, paymentRequestId: undefined };
+    return { address: content.address, amount: undefined, tokenId: undefined };
   }
   if (content.kind === "paymentRequest") {
-    const { address, value, tokenId, paymentId } = content.request;
+    const { address, value, tokenId } = content.request;
     return {
       address,
+      code: text,
       amount: value === 0n ? undefined : value,
       // Token 0 is also the encoding of no token, so it is binding only together with an amount.
       tokenId: value === 0n && tokenId === 0n ? undefined : tokenId,
-      paymentRequestId: paymentId === 0n ? undefined : paymentId,
     };
   }
   throw new UserError(`the code is a ${content.kind}, which cannot be paid`, {

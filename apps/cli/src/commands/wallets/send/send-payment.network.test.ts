@@ -10,10 +10,7 @@ import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { runWords } from "../../../program.ts";
-import { resolveScope } from "../../../wallet/wallet-scope.ts";
-import { withWallet } from "../../../wallet/wallet-session.ts";
 import { removeWalletStores } from "../../../wallet/wallet-stores.ts";
-import { warnOfRepeatedRequest } from "./repeated-request.ts";
 
 const MOB = 10n ** 12n;
 const payer = devnetAccount(0).defaultSubaddress;
@@ -258,23 +255,6 @@ describe("mobilecoin send", () => {
     expect((await send("1 MOB")).err).toMatch(
       /^warning: this account already paid 1 MOB to this address recently/,
     );
-  });
-
-  test("asks before it repeats a request on a devnet, unless --yes or --json is set", async () => {
-    await run("send", "--from", "devnet-0", "--to", invoice);
-    const createStream = () => Object.assign(new PassThrough(), { isTTY: true });
-    const terminal = { out: createStream(), err: createStream(), input: createStream() };
-    const scope = await resolveScope({ terminal, running: { dataDir, ledger } }, {});
-    await withWallet(scope, { account: "devnet-0" }, async (session) => {
-      const order = { idempotencyKey: "new", isConfirmed: true };
-      const warn = (flags = {}) =>
-        warnOfRepeatedRequest({ terminal }, session, order, { to: invoice, ...flags });
-      for (const flags of [{ yes: true, idempotencyKey: "new" }, { json: true }]) await warn(flags);
-      terminal.input.write("n\n");
-      await expect(warn()).rejects.toThrow("not confirmed");
-      terminal.input.write("y\n");
-      await warn();
-    });
   });
 
   test("accepts --token for a request only if it states neither an amount nor another token", async () => {

@@ -6,19 +6,20 @@ import {
   formatTokenAmount,
   type OpenWallet,
   type Payment,
+  type PaymentOutcome,
   readOutcome,
   SdkError,
 } from "@mobilecoin-ts/sdk";
 import {
   findNamedToken,
-  INTERNALS,
   readKeyRejection,
+  readStoredOutcome,
   type TokenSource,
 } from "@mobilecoin-ts/sdk/internal/values";
 import type { CommandContext } from "../../../context/command-context.ts";
 import type { WalletOptions } from "../../../options/wallet-options.ts";
 import { printJson, printLine, type Terminal } from "../../../terminal/terminal.ts";
-import { checkConfirmation } from "../../../wallet/confirmation.ts";
+import { canAsk, checkConfirmation } from "../../../wallet/confirmation.ts";
 import { findFirstBlock } from "../../../wallet/coverage.ts";
 import { adviseOnUnknown, isStoppedInFlight, RepeatError } from "../../../wallet/payment-failure.ts";
 import { formatFees, retryReporter } from "../../../wallet/payment-messages.ts";
@@ -30,11 +31,9 @@ import {
 import { parseAmountOption, resolveToken } from "../../../wallet/token-option.ts";
 import { resolveScope } from "../../../wallet/wallet-scope.ts";
 import { withWallet } from "../../../wallet/wallet-session.ts";
-import { warnOfEarlierPayments } from "./earlier-payments.ts";
-import { requireUnexpiredLink } from "./expired-request.ts";
 import { type Recipient, readRecipient } from "./recipient.ts";
-import { warnOfRepeatedRequest } from "./repeated-request.ts";
-import { NOT_SENT, reviewPayment } from "./review-payment.ts";
+import { NOT_SENT } from "./review-payment.ts";
+import { sendAmount } from "./send-amount.ts";
 import { sweepBalance } from "./sweep-balance.ts";
 
 export interface SendOptions extends WalletOptions {
@@ -69,7 +68,6 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
   const { network } = scope;
   scope.accounts.describe(account);
   const recipient = await readRecipient(options.to, scope.accounts, terminal);
-  const { address: to, paymentRequestId } = recipient;
   const { amount, tokenId } = amountToPay(options, recipient, network);
   const selected = resolveToken(options.token, network);
   const maxFee =
@@ -78,13 +76,13 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
     options.reserve === undefined
       ? {}
       : { reserve: parseAmountOption(options.reserve, tokenId, selected, network) };
-  const isConfirmed = checkConfirmation(scope, options);
+  checkConfirmation(scope, options);
   const order = {
-    to,
+    recipient,
     tokenId,
     maxFee,
     idempotencyKey,
-    isConfirmed,
+    canAsk: canAsk(scope, options),
     isNewKey: options.idempotencyKey === undefined,
     suggestedFlags: formatWalletFlags(options),
     cancelCommand: formatCancelCommand(account, idempotencyKey, options),
@@ -104,44 +102,34 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       if (isStoppedInFlight(await wallet.payment(idempotencyKey)))
         throw new UserError("the payment was stopped");
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId, network) };
-      // A cancel during the review also applies to this command.
-      const discardsAtStart = await wallet[INTERNALS].countDiscards(idempotencyKey);
-      // Without --yes, the user reads the warnings about earlier payments instead.
-      const keyless = order.isNewKey ? { isApproved: options.yes !== true } : undefined;
-      const call = { ...waiting, discardsAtStart, keyless };
       const syncedBlocks = wallet.blockCount;
-      const request = paymentRequestId === undefined ? {} : { paymentRequestId };
-      const fail = (cause: unknown): never => {
-        throw explain(formatFees(cause, tokenId, network), options, idempotencyKey);
+      const fail = async (cause: unknown): Promise<never> => {
+        if (cause === signal.reason) throw cause;
+        // An error of the review does not state the key's outcome.
+        const reported = readOutcome(cause);
+        const outcome =
+          reported.idempotencyKey === undefined
+            ? await readStoredOutcome(wallet, idempotencyKey)
+            : reported.outcome;
+        throw explain(formatFees(cause, tokenId, network, maxFee), outcome, options, idempotencyKey);
       };
-      // `pay` checks this too, but only after the command has printed its key and warnings.
-      if (keyless?.isApproved === false && amount !== "all")
-        await wallet[INTERNALS]
-          .checkKeylessRepeat({ to, amount, tokenId, ...request }, { signal })
-          .catch(fail);
-      await requireUnexpiredLink(session, options.to, idempotencyKey);
-      await warnOfRepeatedRequest(scope, session, order, options);
-      let payment: Payment;
-      if (amount === "all") {
-        payment = await sweepBalance(scope, session, order, { ...call, ...request, ...reserve }, fail);
-      } else {
-        await warnOfEarlierPayments(terminal, session, order, amount);
-        const maxFee = await reviewPayment(scope, session, order, amount);
-        // The deadline can pass during a prompt.
-        await requireUnexpiredLink(session, options.to, idempotencyKey);
-        await session.approve();
-        const limits = { ...call, ...(maxFee !== undefined && { maxFee }) };
-        payment = await wallet
-          .pay({ to, amount, tokenId, ...request }, { idempotencyKey, ...limits })
-          .catch(fail);
-      }
+      const readPayment = async () => {
+        const stored = await wallet.payment(idempotencyKey);
+        if (stored === undefined)
+          throw new UserError("the wallet's store has lost the payment", { advice: interruptAdvice });
+        return stored;
+      };
+      let payment =
+        amount === "all"
+          ? await sweepBalance(scope, session, order, { ...waiting, ...reserve }, fail)
+          : await sendAmount(scope, session, order, amount, waiting).then(readPayment).catch(fail);
       const { status } = payment;
       const alreadyPaid = status.state === "paid" && status.blockIndex < syncedBlocks;
       let blockIndex: bigint | undefined;
       try {
         blockIndex = options.wait || alreadyPaid ? await payment.confirmed(waiting) : undefined;
         // The transaction may have been rebuilt while the command waited.
-        payment = (await wallet.payment(idempotencyKey)) ?? payment;
+        payment = await readPayment();
         const result = { payment, blockIndex, alreadyPaid };
         if (options.json) printJson(terminal, await resultJson(wallet, result));
         else printResult(terminal, result, network);
@@ -150,7 +138,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
             `note: to confirm this payment, repeat the command without --no-wait and with ${idempotencyKeyFlag(idempotencyKey)}\n`,
           );
       } catch (cause) {
-        fail(cause);
+        await fail(cause);
       }
       const sweepBlock = amount === "all" && options.wait ? blockIndex : undefined;
       // Another command with the same key can confirm the payment before this wallet has scanned its block.
@@ -255,11 +243,11 @@ export function amountToPay(
 }
 
 /** Returns the error to show for a failed payment. The error explains whether anything was paid and what to do next. */
-function explain(cause: unknown, options: SendOptions, key: string): unknown {
+function explain(cause: unknown, outcome: PaymentOutcome, options: SendOptions, key: string): unknown {
   if (cause instanceof UserError) return cause;
   if (cause instanceof SdkError && cause.is("RepeatedPayment"))
     return new RepeatError(
-      "an earlier command has made an equal payment, or may still make it",
+      "this payment may repeat another one that the account has made, or may still make",
       cause.data.earlierPaymentId,
     );
   if (readKeyRejection(cause) === "cancelled") {
@@ -268,7 +256,6 @@ function explain(cause: unknown, options: SendOptions, key: string): unknown {
       advice: "nothing was paid; to make the payment after all, use a new key",
     });
   }
-  const { outcome } = readOutcome(cause);
   const history = `mobilecoin activity ${options.from}${formatWalletFlags(options)}`;
   switch (cause instanceof SdkError && cause.code) {
     case "IdempotencyKeyReused":
@@ -312,18 +299,17 @@ function describeRejection(error: unknown): string {
   return `a node can forward a transaction that it has rejected${meaning}, so `;
 }
 
-function adviceFor({ code, data, retryable }: SdkError, options: SendOptions, key: string): string {
+function adviceFor({ code, retryable }: SdkError, options: SendOptions, key: string): string {
   const account = options.from;
   switch (code) {
     case "FeeTooHigh":
-      return `the fee is above the confirmed fee or --max-fee, so nothing was paid; to accept the new fee, repeat the command with ${idempotencyKeyFlag(key)}`;
+      return `nothing was paid; to accept the fee, repeat the command with ${idempotencyKeyFlag(key)} and a --max-fee that covers it`;
     case "InsufficientFunds":
       return `nothing was paid; check the balance with: mobilecoin account balance ${account}${formatWalletFlags(options)}`;
-    case "WouldNeedDefragmentation": {
-      const tokenId = BigInt(data.tokenId ?? 0);
-      const amount = formatTokenAmount(BigInt(data.mergeAmount ?? 0), tokenId);
-      return `nothing was paid; merge the account's outputs first: mobilecoin send --from ${account} --to ${account} --amount "${amount}" --token ${tokenId}${formatWalletFlags(options)}`;
-    }
+    case "WouldNeedDefragmentation":
+      return `the recipient was not paid; to approve the merges that the payment now needs, repeat the command with ${idempotencyKeyFlag(key)}`;
+    case "UnknownToken":
+      return "nothing was paid; check --token";
     case "NodeUnavailable":
       return options.network === undefined
         ? `nothing was paid; check the nodes with "mobilecoin devnet status", and retry with ${idempotencyKeyFlag(key)}`

@@ -7,13 +7,15 @@ import {
   SdkError,
   type SweepOptions,
 } from "@mobilecoin-ts/sdk";
+import { INTERNALS, type RepeatCheck } from "@mobilecoin-ts/sdk/internal/values";
 import type { Terminal } from "../../../terminal/terminal.ts";
 import { formatFees } from "../../../wallet/payment-messages.ts";
 import { idempotencyKeyFlag } from "../../../wallet/suggested-flags.ts";
 import type { WalletScope } from "../../../wallet/wallet-scope.ts";
 import type { WalletSession } from "../../../wallet/wallet-session.ts";
-import { warnOfEarlierPayments } from "./earlier-payments.ts";
-import { confirmCost, NOT_SENT, type PaymentOrder, sumFunds } from "./review-payment.ts";
+import { requireUnexpiredLink } from "./expired-request.ts";
+import { rejectRepeats, reportRepeats } from "./report-repeats.ts";
+import { confirmPayment, NOT_SENT, type PaymentOrder } from "./review-payment.ts";
 
 /**
  * A key is bound to the amount that was approved for it, and a whole balance leaves nothing for a higher fee. The outcome
@@ -33,12 +35,31 @@ export async function sweepBalance(
   session: WalletSession,
   order: PaymentOrder & { readonly cancelCommand: string },
   options: SweepOptions,
-  fail: (cause: unknown) => never,
+  fail: (cause: unknown) => Promise<never>,
 ): Promise<Payment> {
   const { wallet, account } = session;
-  const { to, tokenId, idempotencyKey, maxFee } = order;
+  const { recipient, tokenId, idempotencyKey, maxFee, isNewKey: isKeyless } = order;
+  const to = recipient.code ?? recipient.address;
+  const internals = wallet[INTERNALS];
+  // A cancel during the review also applies to this command.
+  const discardsAtStart = await internals.countDiscards(idempotencyKey);
+  const findRepeats = (value: bigint, period?: RepeatCheck["period"]) =>
+    internals.findRepeats({ to, amount: { value, tokenId } }, { idempotencyKey, isSweep: true, period });
+  // An earlier sweep is a repeat whatever the amount is. `sweep` finds it too, but only after the command has printed its key.
+  const { repeats: known, period } = await findRepeats(1n);
+  const isUnattended = isKeyless && !order.canAsk;
+  if (isUnattended) rejectRepeats(scope, order, known);
+  await requireUnexpiredLink(session, order);
+  // Other repeats depend on the amount, so `approve` completes the check.
+  const repeats: RepeatCheck = {
+    isKeyless,
+    period,
+    ...(!isUnattended && { approved: [], rejects: () => false }),
+  };
+
   const earlier = await wallet.payment(idempotencyKey);
-  if (earlier?.tokenId === tokenId) await checkRepeatedSweep(session, earlier, scope.terminal);
+  if (earlier?.tokenId === tokenId && (await internals.readStop(idempotencyKey)).hasSweep)
+    await checkRepeatedSweep(session, earlier, scope.terminal);
   if (earlier === undefined || earlier.status.state === "void")
     await announceWait(session, tokenId, scope.terminal);
   let approved: Quote | undefined;
@@ -47,20 +68,20 @@ export async function sweepBalance(
       const [change, size] = quote.fee < approved.fee ? ["dropped", "larger"] : ["risen", "smaller"];
       scope.terminal.err.write(`note: the fee has ${change}, so --all now sends a ${size} amount\n`);
     }
-    await warnOfEarlierPayments(scope.terminal, session, order, quote.amount);
-    // `confirmCost` reports a fee above the limit with its own advice.
-    if (!scope.isDevnet) await confirmCost(scope, session, order, quote);
+    const found = await findRepeats(quote.amount, period);
+    reportRepeats(scope, order, found.repeats);
+    Object.assign(repeats, await confirmPayment(scope, session, order, quote, found));
     approved = quote;
     await session.approve();
   };
-  const limit = scope.isDevnet && maxFee !== undefined ? { maxFee } : {};
+  const call = { ...options, ...(maxFee !== undefined && { maxFee }), discardsAtStart };
   try {
-    return await wallet.sweep(to, { ...options, ...limit, tokenId, idempotencyKey, approve });
+    return await wallet.sweep(to, { ...call, tokenId, idempotencyKey, repeats, approve });
   } catch (error) {
     if (!(error instanceof SdkError)) return fail(error);
     const { outcome } = readOutcome(error);
     const history = `mobilecoin activity ${account.name}${order.suggestedFlags}`;
-    const cause = formatFees(error, tokenId, session.network);
+    const cause = formatFees(error, tokenId, session.network, maxFee);
     const isUnaffordable = error.code === "InsufficientFunds" || error.code === "FeeTooHigh";
     if (outcome === "unknown" && isUnaffordable) {
       throw new UserError("the outcome of the payment is not known yet", {
@@ -154,4 +175,10 @@ async function announceWait(session: WalletSession, tokenId: bigint, { err }: Te
   }
   // If no node has these payments, they complete only once the wallet submits them again.
   await session.approve();
+}
+
+/** Returns an upper bound on the funds that the account can spend. */
+function sumFunds({ wallet }: WalletSession, tokenId: bigint): bigint {
+  const { total, unverified } = wallet.snapshot.balance(tokenId);
+  return total + unverified;
 }

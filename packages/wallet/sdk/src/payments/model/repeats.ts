@@ -62,7 +62,10 @@ export interface FoundRepeats {
   readonly period: RepeatPeriod;
 }
 
-/** @internal How a call is checked for repeats. A call that has its own key and no review is not checked. */
+/**
+ * @internal How a call is checked for repeats. A call that has its own key and no review is not checked. Every check reads
+ * `approved` and `rejects` again, so a sweep's `approve` can set them once a person has seen the amount.
+ */
 export interface RepeatCheck {
   /** Whether one of our clients created the key, so that the key does not show that the payment is a separate one. */
   readonly isKeyless: boolean;
