@@ -170,3 +170,8 @@ export function cancellationTermsOf(account: AccountKeys, tokenId: bigint): Paym
     detail: "",
   };
 }
+
+/** Returns the terms of the payment that funds a gift. */
+export function createGiftTerms({ value, tokenId }: Amount, note: string): PaymentTerms {
+  return { purpose: "fundGift", tokenId, amount: value, recipients: [], detail: note };
+}
