@@ -8,6 +8,7 @@ import "./hold-button.css";
 export interface HoldButtonProps {
   /** The button text, such as `Hold to send 12 MOB`. */
   readonly children: ComponentChildren;
+  /** The value from the start of the hold is called, so that the user confirms only what was on the screen then. */
   readonly onConfirm: () => void;
   readonly kind?: "main" | "danger" | undefined;
   readonly busy?: boolean | undefined;
@@ -22,7 +23,6 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
   const held = useSignal(false);
   const prompt = useSignal<"holdHint" | "pressAgain" | undefined>(undefined);
   const confirm = useRef(onConfirm);
-  confirm.current = onConfirm;
   const hold = useRef<Hold>(null);
   hold.current ??= new Hold(() => {
     held.value = false;
@@ -42,6 +42,7 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
 
   const press = () => {
     if (busy || disabled) return;
+    if (!held.value) confirm.current = onConfirm;
     // Show what is being confirmed again.
     if (prompt.value === "holdHint") prompt.value = undefined;
     held.value = true;
@@ -71,7 +72,8 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
       onKeyDown={(event) => {
         if (event.key !== "Enter" && event.key !== " ") return;
         event.preventDefault();
-        press();
+        // A key that is still down after one hold must not start another.
+        if (!event.repeat) press();
       }}
       onKeyUp={(event) => {
         // Some browsers fire a click when the space bar is released.
@@ -84,7 +86,8 @@ export function HoldButton({ children, onConfirm, kind = "main", busy = false, d
         if (event.detail !== 0 || busy) return;
         const isSecondPress = prompt.value === "pressAgain";
         prompt.value = isSecondPress ? undefined : "pressAgain";
-        if (isSecondPress) onConfirm();
+        if (isSecondPress) confirm.current();
+        else confirm.current = onConfirm;
       }}
     >
       <span class="hold-progress" />
