@@ -1,7 +1,9 @@
+import { INTERRUPTED_MS } from "@mobilecoin-ts/sdk/internal/values";
 import { type IconName, Initial, Row, RowIcon, Seal, time, Verbatim } from "@mobilecoin-ts/ui";
 import { MaskableMoney } from "../masking/maskable-money.tsx";
 import { BURN } from "../recipients/payee.ts";
 import { type HistoryEntry, tokenOf, useSession } from "../session/index.ts";
+import { useAcknowledgement } from "../session/payments/use-acknowledgement.ts";
 import { timeOf } from "./entry-facts.ts";
 import { addOtherRecipients, describeEntry, type EntryText, labelEntry } from "./entry-title.ts";
 import { listedAmount } from "./listed-amount.ts";
@@ -40,6 +42,8 @@ export function EntryRow({ entry, current, hideCounterparty = false }: EntryRowP
   const name = showsCounterparty ? entry.name : undefined;
   const text = describeEntry(entry, network);
   const timestamp = timeOf(entry);
+  const mayBeInterrupted = timestamp === undefined || Date.now() - timestamp < INTERRUPTED_MS;
+  useAcknowledgement(mayBeInterrupted && !entry.isPending ? entry.paymentId : undefined);
   const isClaim = category === "giftClaimed";
   const remark = isClaim ? messages.alreadyDeducted : undefined;
   return (

@@ -40,13 +40,13 @@ async function openAccount(values: readonly bigint[] = [3n * MOB], request: Devi
   const account = session.account.value;
   const { wallet, payments, view } = account;
   await account.refresh();
-  const spender = { wallet, payments, notes: session.notes, device: access };
+  const spender = { id, wallet, payments, session, device: access };
   /** Reviews and sends 1 MOB. Returns the reason if it was not sent. */
   const pay = async () => {
     const order = { id: createIdempotencyKey(), to: recipient, amount: MOB, tokenId: 0n };
     const review = new SpendReview(paymentSpend(spender, order));
     await review.quote();
-    await review.confirm(review.state.value);
+    await review.confirm(review.state.value, review.repeats);
     if (review.state.value.is === "failed") return review.state.value.reason;
     await expect.poll(() => payments.attempts.value.get(order.id)?.isRunning).toBe(false);
     return payments.attempts.value.get(order.id)?.error === undefined;

@@ -8,7 +8,6 @@ const UNMASKED = [
   // It omits the amount while balances are hidden.
   "notifications/payment-summary.ts",
   "pay/amount/",
-  "pay/earlier-payment.ts",
   "pay/gifts/gift-summary.tsx",
   "pay/merge-page.tsx",
   "pay/payee-notices.tsx",

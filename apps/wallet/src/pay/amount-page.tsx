@@ -1,10 +1,13 @@
 import { Button, Facts, Field, Form, Page } from "@mobilecoin-ts/ui";
-import { useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { isRedemption } from "../codes/redemption.ts";
 import { UnverifiedFunds } from "../ledger-device/unverified-funds.tsx";
 import { FiatValue } from "../prices/fiat-value.tsx";
-import { findRequiredToken, isRequestedAmount } from "../recipients/payee.ts";
+import { findRequiredToken, isRequestedAmount, type Payee } from "../recipients/payee.ts";
 import { useAccountFact } from "../spend/account-fact.tsx";
+import { RepeatList } from "../spend/repeat-list.ts";
+import { RepeatWarning } from "../spend/repeat-warning.tsx";
+import { useSpender } from "../spend/use-spend-review.ts";
 import { AmountAction } from "./amount/amount-field.tsx";
 import { SpendAmountField } from "./amount/spend-amount-field.tsx";
 import { useAmountForm } from "./amount/use-amount-form.ts";
@@ -13,7 +16,6 @@ import { messages } from "./messages.ts";
 import type { Draft } from "./pay-flow.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { PayeeNotices } from "./payee-notices.tsx";
-import { RepeatWarning } from "./repeat-warning.tsx";
 import { ReturnLink } from "./return-link/return-link.tsx";
 import { SyncNotice } from "./sync-notice.tsx";
 import "./actions.css";
@@ -30,6 +32,7 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
   const form = useAmountForm("payment", draft, onChange, findRequiredToken(payee));
   const { amount, error, token } = form;
   const account = useAccountFact();
+  const repeats = useRepeats(payee);
   const isReady = amount !== undefined && error === undefined && isRedemption(redemption);
   const [isFixed, setFixed] = useState(
     !draft.isMax && !draft.fiat && isRequestedAmount(payee, amount, token.id),
@@ -40,7 +43,11 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
       {account && <Facts facts={[account]} />}
       <ExpiryWarning payee={payee} />
       <PayeeNotices payee={payee} returnUrl={returnUrl} />
-      <RepeatWarning payee={payee} returnUrl={returnUrl} />
+      <RepeatWarning
+        repeats={repeats}
+        to={payee}
+        requestAction={returnUrl && <ReturnLink url={returnUrl} />}
+      />
       <Form
         class="stack"
         onSubmit={() => {
@@ -89,4 +96,15 @@ export function AmountPage({ draft, onChange, onNext }: AmountPageProps) {
       </Form>
     </Page>
   );
+}
+
+/** Returns the repeats that are known before the user enters an amount: a request's payments, and undecided ones. */
+function useRepeats({ code, asked }: Payee) {
+  const spender = useSpender();
+  const list = useMemo(() => {
+    const payee = { to: code, amount: asked?.amount ?? 1n, tokenId: asked?.tokenId ?? 0n };
+    return new RepeatList(spender, { readSubject: () => payee });
+  }, [spender.wallet, code]);
+  useEffect(() => list.follow(), [list]);
+  return list.all.value;
 }

@@ -67,6 +67,8 @@ function MergeReview({ amount, cost, state, maxWithoutMerging, onMerge }: MergeP
   const token = tokenOf(useSession().network, tokenId);
   const merges = cost.merges - completedSteps(state);
   const review = useSpendReview({
+    // Only a review that has accepted its fee leads to this page.
+    allowedFee: { value: cost.fee, tokenId },
     quote: () => quoteFee(wallet, tokenId),
     send: (maxFee) => onMerge(maxFee).then(() => undefined),
   });

@@ -69,9 +69,8 @@ export class Merging {
 
     /** Returns whether the goal was reached. It does not wait for a step's confirmation, so that a round shares one wait. */
     const approveSteps = async () => {
-      for await (const step of this.#wallet.merge(target)) {
+      for await (const step of this.#wallet.merge(target, { maxFee })) {
         if (isStopping() || sent >= maxSteps) return false;
-        if (step.fee > maxFee) failure ??= "feeChanged";
         if (failure !== undefined) return false;
         total = sent + step.stepsLeft;
         showProgress();

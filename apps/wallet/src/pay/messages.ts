@@ -52,19 +52,6 @@ export const messages = defineMessages("pay", {
   requestNote: (note: string) => `Their note: “${note}”`,
   requestSite: (host: string) => `Their return link: ${host}`,
   requestUnverified: "These details come from the requester. The wallet can’t verify them.",
-  alreadyPaid: "You already sent a payment for this request",
-  alreadyPaidAddress: "You already sent a payment to this address",
-  alreadyPaidAdvice: "Continue only if you want to send another payment.",
-  invoiceAdvice: "Before you pay again, open the checkout page to see the invoice’s current status.",
-  paidInFull: "You already paid this request in full",
-  paidInFullAdvice: "Continue only if you want to pay it again.",
-  sentInTotal: (amount: string) => `You sent ${amount} in total.`,
-  sentInBatch:
-    "A payment to several recipients included this request, but its share isn’t known on this device.",
-  sentByAddress: (amount: string) =>
-    `You sent ${amount} directly to the address, which may count toward this request.`,
-  includesAccounts: (names: string) => `This includes payments from your other accounts: ${names}.`,
-  lastPaidOn: (day: string) => `Your last payment was on ${day}.`,
   expired: "This request has expired",
   expiredAdvice: (time: string) =>
     `The link’s deadline was ${time}. The recipient may not accept a late payment, so ask for a new request.`,

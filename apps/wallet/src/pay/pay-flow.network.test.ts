@@ -1,5 +1,5 @@
 import { AccountKey } from "@mobilecoin-ts/account";
-import { SdkError } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, SdkError } from "@mobilecoin-ts/sdk";
 import type { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { beforeEach, expect, test, vi } from "vitest";
 import { BURN, understand } from "../recipients/payee.ts";
@@ -13,6 +13,7 @@ import { cancelPaymentSpend, resendSpend, type Spender } from "../spend/payment-
 import { type Spend, SpendReview } from "../spend/spend-review.ts";
 import { openGiftRecords } from "../vault/records/gift-records.ts";
 import { GiftList } from "./gifts/gift-list.ts";
+import { newGiftSpend } from "./gifts/new-gift-spend.ts";
 import { Merging } from "./merging.ts";
 import { PayFlow } from "./pay-flow.ts";
 
@@ -36,7 +37,7 @@ async function openTab(overrides: Partial<Spender["wallet"]> = {}) {
   const { wallet, payments, view } = account;
   await account.refresh();
   const flow = new PayFlow();
-  const spender = { wallet: { ...wallet, ...overrides }, payments, notes: session.notes };
+  const spender = { id: account.id, wallet: { ...wallet, ...overrides }, payments, session };
   const reviewDraft = (amount: bigint) => {
     flow.review(amount);
     return open(flow.createSpend(spender, flow.order.value!));
@@ -60,8 +61,9 @@ async function open(spend: Spend) {
   return review;
 }
 
-/** Confirms a review. Returns the payment's id, or an empty string if nothing was sent. */
-const confirm = async (review: SpendReview) => (await review.confirm(review.state.value))?.id ?? "";
+/** Confirms a review with its warnings. Returns the payment's id, or an empty string if nothing was sent. */
+const confirm = async (review: SpendReview) =>
+  (await review.confirm(review.state.value, review.repeats))?.id ?? "";
 
 test("sends a reviewed payment once, with its note, two outputs and no extra sync", async () => {
   const { flow, review, status, view, wallet } = await openTab();
@@ -336,10 +338,69 @@ test("an expired payment stays in the outbox across a reload until it is dismiss
   expect(view.value.outbox).toEqual([]);
 });
 
-test("rejects an unusual fee", async () => {
-  const quote = async () => ({ tokenId: 0n, amount: MOB, fee: MOB, merges: 0, total: 2n * MOB });
-  const shown = await (await openTab({ quote })).review();
-  expect([shown.state.value, await confirm(shown)]).toEqual([{ is: "failed", reason: "feeTooHigh" }, ""]);
+test("every spend pays an unusual fee only after the user has allowed it", async () => {
+  fund(Array<bigint>(6).fill(3n * MOB));
+  ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [MOB], 1n);
+  const tab = await openTab();
+  const { wallet } = tab;
+  const claimed = await wallet.gifts.create(MOB);
+  const canceled = await wallet.gifts.create(2n * MOB);
+  const taken = await wallet.swaps.offer(MOB, { value: 5000n, tokenId: 1n });
+  const withdrawn = await wallet.swaps.offer(2n * MOB, { value: 5000n, tokenId: 1n });
+  const list = new GiftList(wallet, await openGiftRecords(memoryVault(), "test"));
+  const value = 11n * ledger.minimumFees.get(0n)!;
+  ledger.minimumFees = new Map([...ledger.minimumFees, [0n, value]]);
+  const unsent = await wallet.prepare({ to: tab.code, amount: 7n }, { maxFee: value });
+  const stopped = await wallet.prepare({ to: tab.code, amount: 8n }, { maxFee: value });
+  await wallet.transaction(stopped.id);
+  const gift = { value: MOB / 2n, tokenId: 0n, note: "", remindAt: undefined };
+
+  for (const spend of [
+    swapSpend(tab, taken),
+    cancelOfferSpend(tab, withdrawn),
+    giftSpend(tab, "claimGift", claimed),
+    giftSpend(tab, "cancelGift", canceled),
+    resendSpend(tab, unsent),
+    cancelPaymentSpend(tab, stopped),
+    newGiftSpend(tab, list, createIdempotencyKey(), gift),
+    (await tab.review()).spend,
+  ]) {
+    const sent = ledger.proposed.length;
+    const review = await open(spend);
+    await confirm(review);
+    expect([review.state.value, ledger.proposed.length]).toEqual([
+      { is: "unusualFee", fee: { value, tokenId: 0n } },
+      sent,
+    ]);
+    await review.allowFee(review.state.value);
+    await confirm(review);
+    await expect.poll(() => ledger.proposed.slice(sent).map(({ prefix }) => prefix.fee)).toEqual([value]);
+    await tab.refresh();
+  }
+});
+
+test("an allowed fee also covers the merges, but not a higher fee", async () => {
+  fund(Array<bigint>(18).fill(MOB));
+  const { review, wallet } = await openTab();
+  const setFee = (fee: bigint) => {
+    ledger.minimumFees = new Map([[0n, fee]]);
+    return { is: "unusualFee", fee: { value: fee, tokenId: 0n } };
+  };
+  const first = setFee(MOB / 100n);
+  const shown = await review(20n * MOB);
+  const outdated = shown.state.value;
+  expect(outdated).toEqual(first);
+  const second = setFee(MOB / 50n);
+  await shown.allowFee(outdated);
+  await shown.allowFee(outdated);
+  expect(shown.state.value).toEqual(second);
+
+  await shown.allowFee(shown.state.value);
+  expect(shown.state.value).toMatchObject({ is: "inPieces", cost: { fee: MOB / 50n } });
+  const merging = new Merging(wallet);
+  await merging.run({ amount: 20n * MOB, tokenId: 0n, maxFee: MOB / 50n });
+  await shown.quote();
+  expect([merging.state.value.is, shown.state.value.is]).toEqual(["merged", "ready"]);
 });
 
 test("reports insufficient funds", async () => {
@@ -359,7 +420,12 @@ test("a burn has the reviewed token, fee and key, and the redemption text instea
   expect(pay.mock.calls).toEqual([
     [
       { to: BURN.code, amount: 5000n, tokenId: 1n },
-      { idempotencyKey: id, maxFee: ledger.minimumFees.get(1n), memos: { redemption } },
+      {
+        idempotencyKey: id,
+        maxFee: ledger.minimumFees.get(1n),
+        memos: { redemption },
+        repeats: { isKeyless: true, period: expect.anything(), approved: [] },
+      },
     ],
   ]);
 });

@@ -87,11 +87,11 @@ export class PayFlow {
     // Outputs sent to the burn address are public, so their memo must not identify the sender.
     const options = payee.isBurn ? { memos: { redemption: redemptionMemo(redemption) } } : {};
     const spend = paymentSpend(spender, { ...order, to: payee.code, options });
-    const send = async (maxFee: bigint) => {
+    const send: Spend["send"] = async (...approval) => {
       // Clear it first, so that going back while the payment is being built does not offer to send it again.
       if (this.#draft.value === draft) this.#draft.value = undefined;
       try {
-        return await spend.send(maxFee);
+        return await spend.send(...approval);
       } catch (error) {
         this.#draft.value ??= draft;
         throw error;

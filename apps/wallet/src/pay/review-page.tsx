@@ -8,6 +8,7 @@ import { isRequestedAmount } from "../recipients/payee.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { useAccountFact } from "../spend/account-fact.tsx";
 import { PrivacySection } from "../spend/privacy-section.tsx";
+import { RepeatWarning } from "../spend/repeat-warning.tsx";
 import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
 import type { ShownReview } from "../spend/use-spend-review.ts";
 import { ExpiryWarning } from "./expiry-warning.tsx";
@@ -15,7 +16,7 @@ import { messages } from "./messages.ts";
 import type { Order } from "./pay-flow.ts";
 import { PayeeHead } from "./payee-head.tsx";
 import { PayeeNotices } from "./payee-notices.tsx";
-import { RepeatWarning } from "./repeat-warning.tsx";
+import { ReturnLink } from "./return-link/return-link.tsx";
 import { SyncNotice } from "./sync-notice.tsx";
 import "./actions.css";
 import "./review-page.css";
@@ -51,18 +52,17 @@ export function ReviewPage({ order, review, onBack }: ReviewPageProps) {
       </div>
       <PayeeHead payee={order.payee} />
       {account && <Facts facts={[account]} />}
+      <RepeatWarning
+        repeats={review.repeats}
+        state={state}
+        to={order.payee}
+        requestAction={order.returnUrl && <ReturnLink url={order.returnUrl} />}
+      />
       {state.is !== "sending" && <ExpiryWarning payee={order.payee} />}
       {requested !== undefined && !isRequestedAmount(order.payee, order.amount, order.tokenId) && (
         <Notice tone="warning" title={messages.amountChanged}>
           {messages.amountChangedAdvice(requested, amount)}
         </Notice>
-      )}
-      {state.is !== "sending" && (
-        <RepeatWarning
-          payee={order.payee}
-          returnUrl={order.returnUrl}
-          order={{ id: order.id, value: order.amount, tokenId: order.tokenId }}
-        />
       )}
       <PayeeNotices payee={order.payee} returnUrl={order.returnUrl} />
       <ReviewFacts

@@ -13,7 +13,9 @@ import {
   sampleSession,
 } from "../session/testing/sample-session.ts";
 import { PasswordSheet } from "../spend/password-sheet.tsx";
+import type { AccountRepeat } from "../spend/repeat-list.ts";
 import type { Cost, ReviewState } from "../spend/spend-review.ts";
+import { sampleRepeat } from "../spend/testing/sample-repeat.ts";
 import { AmountPage } from "./amount-page.tsx";
 import { MergePage } from "./merge-page.tsx";
 import type { MergeState } from "./merging.ts";
@@ -65,11 +67,16 @@ const recipient = (text: string, options: SampleSessionOptions = {}) =>
 const amount = (change: Partial<Draft>, options: SampleSessionOptions = {}) =>
   inSession(<AmountPage draft={{ ...draft, ...change }} onChange={noop} onNext={noop} />, options);
 
-const review = (state: ReviewState, change: Partial<Order> = {}, options: SampleSessionOptions = {}) =>
+const review = (
+  state: ReviewState,
+  change: Partial<Order> = {},
+  options: SampleSessionOptions = {},
+  repeats: readonly AccountRepeat[] = [],
+) =>
   inSession(
     <ReviewPage
       order={{ ...order, ...change }}
-      review={{ state, outflow: undefined, confirm: noop, quoteAgain: noop }}
+      review={{ state, repeats, outflow: undefined, confirm: noop, allowFee: noop, quoteAgain: noop }}
       onBack={noop}
     />,
     options,
@@ -96,18 +103,21 @@ const priced = {
   rate: { value: 0.0841, currency: "EUR", at: new Date() },
 };
 
-const withPaidRequest = (value: bigint, total?: bigint): SampleSessionOptions => ({
-  internals: {
-    readRequestTotal: async () => ({
-      paid: [{ value, tokenId: 0n }],
-      pending: [],
-      byAddress: [],
-      remaining: total === undefined ? undefined : { value: total - value, tokenId: 0n },
-      hasUnknownShare: false,
-      lastPaidAt: BigInt(SAMPLE_NOW.getTime()) / 1000n,
-    }),
-  },
+const repeat = (change: Partial<AccountRepeat>): AccountRepeat => ({
+  ...sampleRepeat,
+  paidAt: Date.now(),
+  ...change,
 });
+
+const paidRequest = (value: bigint) => repeat({ reason: "request", amount: { value, tokenId: 0n } });
+
+const toInvoice = (total: bigint): Payee => ({
+  ...toRequest,
+  code: `mob:///b58/${toRequest.code}?total=${total}`,
+});
+
+const warned = (repeats: readonly AccountRepeat[], change: Partial<Order> = {}, state = ready) =>
+  review(state, change, {}, repeats);
 
 const onLedgerDevice = {
   accounts: [{ id: "a1", name: "Ledger", createdAt: 1, wordCount: 0, isWatched: true, isLedgerDevice: true }],
@@ -143,11 +153,26 @@ export const stories = {
   "pay/amount-too-much": () => amount({ typed: "5000", payee: toLongName }),
   "pay/request-amount": () => amount({ payee: toRequest, typed: "3" }, priced),
   "pay/request-amount-changed": () => amount({ payee: toRequest }),
-  "pay/request-paid": () => amount({ payee: toRequest, typed: "3" }, withPaidRequest(3n * MOB, 3n * MOB)),
+  "pay/request-paid": () =>
+    amount(
+      { payee: toInvoice(3n * MOB), typed: "3" },
+      {
+        internals: { findRepeats: async () => ({ repeats: [paidRequest(3n * MOB)], period: { since: 0 } }) },
+      },
+    ),
   "pay/request-partly-paid": () =>
-    review(ready, { payee: toRequest, amount: 3n * MOB }, withPaidRequest(7n * MOB, 10n * MOB)),
-  "pay/request-paid-before": () =>
-    review(ready, { payee: toRequest, amount: 3n * MOB }, withPaidRequest(7n * MOB)),
+    warned([paidRequest(7n * MOB)], { payee: toInvoice(10n * MOB), amount: 3n * MOB }),
+  "pay/request-paid-before": () => warned([paidRequest(7n * MOB)], { payee: toRequest, amount: 3n * MOB }),
+  "pay/repeat-rejected": () =>
+    warned(
+      [paidRequest(3n * MOB)],
+      { payee: toRequest, amount: 3n * MOB },
+      { is: "ready", cost, wasRejected: true },
+    ),
+  "pay/repeat-equal": () => warned([repeat({}), repeat({ id: "2", accountId: "a2" })]),
+  "pay/repeat-undecided": () => warned([repeat({ blockIndex: undefined, paidAt: undefined })]),
+  "pay/repeat-interrupted": () =>
+    warned([repeat({ reason: "interrupted", paidAt: Date.now() - 3 * 86_400_000 })]),
   "pay/request-expired": () =>
     review(ready, {
       payee: { ...toRequest, code: `mob:///b58/${toRequest.code}?expires=1700000000` },
@@ -177,7 +202,7 @@ export const stories = {
   "pay/review-sending": () => review({ is: "sending", cost }),
   "pay/review-fee-changed": () => review({ is: "failed", reason: "feeChanged" }),
   "pay/review-failed": () => review({ is: "failed", reason: "unreachable" }),
-  "pay/review-fee": () => review({ is: "failed", reason: "feeTooHigh" }),
+  "pay/review-fee": () => review({ is: "unusualFee", fee: { value: 20n * MOB, tokenId: 0n } }),
   "pay/review-long": () =>
     review(
       ready,

@@ -79,14 +79,6 @@ export const messages = defineMessages("payments", {
     outputTaken: "This payment conflicted with another transaction. No funds left your account.",
     keyReused: "This payment conflicted with an earlier one. No funds left your account.",
   },
-  justPaid: "You just paid this recipient",
-  justPaidText: (amount: string) =>
-    `Your payment of ${amount} was confirmed. If you continue, you’ll send another payment.`,
-  earlierPayment: "You already started a payment to this recipient",
-  earlierPaymentText: (amount: string) =>
-    `Your payment of ${amount} hasn’t been confirmed. If you continue, both payments could go through.`,
-  viewPayment: "View payment",
-  fromAccount: (name: string) => `The earlier payment is from your account “${name}”.`,
   switchedTo: (name: string) => `Switched to the account “${name}”`,
   youReceive: "You receive",
   fee: "Network fee",

@@ -9,10 +9,12 @@ import { amountsOf } from "../session/payments/amounts.ts";
 import { LINK_PREFIX, type SpendIntent } from "../session/payments/spend-intents.ts";
 import { isStoppedByUser, type Status, statusOf } from "../session/payments/status.ts";
 import { statusPath } from "../session/payments/status-path.ts";
+import { useAcknowledgement } from "../session/payments/use-acknowledgement.ts";
 import { useIntents } from "../session/payments/use-intents.ts";
 import { resendSpend } from "../spend/payment-spend.ts";
+import { RepeatWarning } from "../spend/repeat-warning.tsx";
 import { ConfirmButton, ReviewFacts } from "../spend/review-parts.tsx";
-import { useSpendReview } from "../spend/use-spend-review.ts";
+import { useSpender, useSpendReview } from "../spend/use-spend-review.ts";
 import { estimateDuration } from "./block-time.ts";
 import { CancelPayment } from "./cancel-payment.tsx";
 import { explainFailure } from "./explain-failure.ts";
@@ -52,6 +54,7 @@ export function PaymentStatus({ payment, isReviewed = false }: PaymentStatusProp
   const attempt = payments.attempts.value.get(payment.id);
   const now = useNow(payment.status.state === "underWay");
   const status = statusOf(payment, attempt, view.value.syncStatus, now);
+  useAcknowledgement(payment.outcome === "paid" ? payment.id : undefined);
   const { tombstoneBlock } = payment;
   const isUnderpaid = useIsUnderpaid(payment, status === "delayed" || status === "rejected");
   // Before the first sync, neither the remaining blocks nor the block rate is known.
@@ -213,10 +216,16 @@ function Actions({
 
 /** Confirms a stored transaction, whose details and fee the status page shows. */
 function Resend({ payment }: { readonly payment: PagePayment }) {
-  const review = useSpendReview(resendSpend(useAccount(), payment));
+  const review = useSpendReview(resendSpend(useSpender(), payment));
+  const { repeats, state } = review;
   return (
     <>
-      {review.state.is === "failed" && <ReviewFacts review={review} />}
+      <RepeatWarning
+        repeats={repeats}
+        state={state}
+        to={payment.purpose === "fundGift" ? "gift" : undefined}
+      />
+      {(state.is === "failed" || state.is === "unusualFee") && <ReviewFacts review={review} />}
       <ConfirmButton review={review} label={messages.holdToSend} />
     </>
   );

@@ -134,7 +134,7 @@ test("an offer of the minimum can be accepted, and a smaller one cannot", async 
     swapSpend(
       account,
       await other.wallet.swaps.offer({ value, tokenId: 1n }, { value: 1n, tokenId: 0n }),
-    ).quote();
+    ).quote({});
   await expect(quote(min - 1n)).rejects.toMatchObject({ reason: "nothingAfterFee" });
   await expect(quote(min)).resolves.toMatchObject({ merges: 0 });
 });

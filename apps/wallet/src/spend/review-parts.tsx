@@ -1,3 +1,4 @@
+import { estimateFee, isUnusualFee } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { Button, type Fact, Facts, HoldButton, Money, Notice } from "@mobilecoin-ts/ui";
 import { messages as transferMessages } from "../errors/transfers/messages.ts";
@@ -20,9 +21,14 @@ export interface ReviewFactsProps {
   readonly hidesAccount?: boolean | undefined;
 }
 
-/** Shows a review's fee and the amounts that depend on it, or the reason that the spend failed. */
+/** Scrolls a notice into view when it appears. Pass it as the element's `ref`. */
+export function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "center" });
+}
+
+/** Shows a review's fee and the amounts that depend on it, or else an unusual fee or the reason that the spend failed. */
 export function ReviewFacts({
-  review: { state },
+  review: { state, allowFee },
   pays,
   receives,
   facts = [],
@@ -32,6 +38,7 @@ export function ReviewFacts({
   const { network, settings } = useSession();
   const { balances } = useAccount().view.value;
   const account = useAccountFact();
+  if (state.is === "unusualFee") return <UnusualFee fee={state.fee} onAllow={allowFee} />;
   if (state.is === "failed" || state.is === "inPieces") {
     return (
       <Notice tone="failed" title={failed ?? messages.cannotPrepare}>
@@ -66,6 +73,32 @@ export function ReviewFacts({
   );
 }
 
+/** Shows an unusual fee next to the usual one. Its button is apart from the main one, so that a double tap cannot pay the fee. */
+function UnusualFee({ fee, onAllow }: { readonly fee: Amount; readonly onAllow: () => void }) {
+  const token = tokenOf(useSession().network, fee.tokenId);
+  const text = messages.unusualFee;
+  return (
+    <div class="stack stack-close" ref={reveal}>
+      <Notice tone="warning" title={text.title} action={<Button onClick={onAllow}>{text.allow}</Button>}>
+        {text.advice}
+      </Notice>
+      <Facts
+        facts={[
+          {
+            name: messages.fee,
+            value: (
+              <strong>
+                <Money value={fee.value} token={token} />
+              </strong>
+            ),
+          },
+          { name: text.usual, value: <Money value={estimateFee(fee.tokenId)} token={token} /> },
+        ]}
+      />
+    </div>
+  );
+}
+
 export interface ConfirmButtonProps {
   readonly review: ShownReview;
   readonly label: string;
@@ -86,8 +119,11 @@ export function ConfirmButton({
 }: ConfirmButtonProps) {
   const { state, outflow } = review;
   const token = tokenOf(useSession().network, outflow?.tokenId ?? 0n);
-  const gate = usePasswordGate(outflow?.value ?? 0n, token, review.confirm);
-  if (state.is === "failed" || state.is === "inPieces") {
+  // An unusual fee can be far above the amount, so it counts toward the threshold.
+  const fee = state.is === "ready" && state.cost.tokenId === token.id ? state.cost.fee : 0n;
+  const counted = (outflow?.value ?? 0n) + (isUnusualFee(fee, token.id) ? fee : 0n);
+  const gate = usePasswordGate(counted, token, review.confirm);
+  if (state.is === "failed" || state.is === "inPieces" || state.is === "unusualFee") {
     return (
       <Button full onClick={review.quoteAgain}>
         {messages.tryAgain}

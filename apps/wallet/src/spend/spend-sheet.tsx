@@ -6,6 +6,7 @@ import { DevicePrompt } from "../ledger-device/device-prompt.tsx";
 import { isLinkAction, type LinkAction } from "../privacy/knowledge.ts";
 import { tokenOf, useAccount, useSession } from "../session/index.ts";
 import { PrivacySection } from "./privacy-section.tsx";
+import { RepeatWarning } from "./repeat-warning.tsx";
 import {
   ConfirmButton,
   type ConfirmButtonProps,
@@ -57,6 +58,11 @@ export function SpendSheet(props: SpendSheetProps) {
           <Money value={amount.value} token={tokenOf(network, amount.tokenId)} size="balance" />
         </div>
       )}
+      <RepeatWarning
+        repeats={review.repeats}
+        state={state}
+        to={spend.action === "createGift" ? "gift" : undefined}
+      />
       <ReviewFacts {...parts} review={review} />
       {children}
       {isLinkAction(action) && <PrivacySection action={action} />}

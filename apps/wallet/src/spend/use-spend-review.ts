@@ -1,5 +1,5 @@
 import type { PaymentOutcome } from "@mobilecoin-ts/sdk/worker";
-import { go } from "@mobilecoin-ts/ui";
+import { go, toast } from "@mobilecoin-ts/ui";
 import { useLayoutEffect, useMemo } from "preact/hooks";
 import { addReturnUrl } from "../codes/return-url.ts";
 import { ledgerDevice } from "../device-access/this-browser.ts";
@@ -8,16 +8,21 @@ import { serversOf } from "../recipients/servers.ts";
 import { useAccount, useSession } from "../session/index.ts";
 import { statusPath } from "../session/payments/status-path.ts";
 import { useIntents } from "../session/payments/use-intents.ts";
+import { messages } from "./messages.ts";
 import type { Spender } from "./payment-spend.ts";
-import { type ReviewState, type Spend, SpendReview } from "./spend-review.ts";
+import type { AccountRepeat } from "./repeat-list.ts";
+import { isRejected, type ReviewState, type Spend, SpendReview } from "./spend-review.ts";
 
 /** A review as one render shows it. */
 export interface ShownReview {
   readonly state: ReviewState;
+  readonly repeats: readonly AccountRepeat[];
   readonly outflow: Spend["outflow"];
   readonly wasConfirmed?: boolean;
   readonly outcome?: PaymentOutcome;
+  /** Confirms the state and the repeats of this render, even if it is called after a later one. */
   readonly confirm: () => void;
+  readonly allowFee: () => void;
   readonly quoteAgain: () => void;
 }
 
@@ -35,10 +40,15 @@ export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
     void review.quote();
     return () => review.leave();
   }, [review]);
+  useLayoutEffect(() => review.spend.repeats?.follow(), [review]);
   const state = review.state.value;
+  const { repeats } = review;
   const { action, outflow } = review.spend;
   const confirm = async () => {
-    const sent = await review.confirm(state);
+    const sent = await review.confirm(state, repeats);
+    // No screen lists a rejected payment, so a user who has left would assume that it was sent.
+    if (review.isLeft && state !== review.state.peek() && isRejected(review.state.peek()))
+      toast(messages.repeats.notSent);
     if (sent === undefined) return;
     // A cancellation pays nothing to anyone.
     const hasOtherParty = action === "pay" ? outflow?.value !== 0n : isLinkAction(action);
@@ -49,10 +59,12 @@ export function useSpendReview(spend: Spend, onSent = openStatus): ShownReview {
   };
   return {
     state,
+    repeats,
     outflow,
     wasConfirmed: review.wasConfirmed,
     outcome: review.outcome,
     confirm: () => void confirm(),
+    allowFee: () => void review.allowFee(state),
     quoteAgain: () => void review.quote(),
   };
 }
@@ -64,8 +76,8 @@ export function openStatus(id: string | undefined, returnUrl?: URL): void {
 
 /** Returns the current account as the sender of a payment. */
 export function useSpender(): Spender {
-  const { notes } = useSession();
-  const { wallet, payments, isLedgerDevice } = useAccount();
+  const session = useSession();
+  const { id, wallet, payments, isLedgerDevice } = useAccount();
   const device = isLedgerDevice ? ledgerDevice : undefined;
-  return { wallet, payments, notes, device };
+  return { id, wallet, payments, session, device };
 }

@@ -1,12 +1,18 @@
 import { CodedError } from "@mobilecoin-ts/runtime";
-import { findFailureReason, type SdkFailureReason } from "@mobilecoin-ts/sdk/internal/values";
+import {
+  findFailureReason,
+  isRepeatedPayment,
+  type SdkFailureReason,
+} from "@mobilecoin-ts/sdk/internal/values";
 import { VaultError } from "../../vault/error.ts";
 
 /** The reason a funds transfer failed, at the level of detail that matters to the user. */
 export type FailureReason =
-  | SdkFailureReason
-  /** The fee rose above the one that the user reviewed. */
+  | Exclude<SdkFailureReason, "feeTooHigh">
+  /** The fee rose above the one that the user reviewed, which is every spend's limit. */
   | "feeChanged"
+  /** The payment may repeat another one, which the user has not approved. */
+  | "repeated"
   | NetworkFeeError["reason"]
   | "deviceNotLoaded"
   | DeviceAccessError["reason"]
@@ -39,7 +45,9 @@ export function failureReasonOf(error: unknown): FailureReason {
   if (!(error instanceof CodedError)) return "unexpected";
   // A dynamic import that cannot be downloaded throws a TypeError.
   if (error.code === "DeviceNotConnected" && error.cause instanceof TypeError) return "deviceNotLoaded";
-  return findFailureReason(error) ?? "unexpected";
+  if (isRepeatedPayment(error)) return "repeated";
+  const reason = findFailureReason(error) ?? "unexpected";
+  return reason === "feeTooHigh" ? "feeChanged" : reason;
 }
 
 /** Returns whether a smaller amount may succeed. */

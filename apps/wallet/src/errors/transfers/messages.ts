@@ -12,7 +12,8 @@ export const messages = defineMessages("errors/transfers", {
     nothingAfterFee: "The network fee would use up the whole amount you receive.",
     feeChanged:
       "The network fee went up after your review, so this transaction wasn’t sent. Review the new fee to continue.",
-    feeTooHigh: "The network fee is unusually high right now. Try again later.",
+    repeated:
+      "The wallet didn’t send this payment, because it may repeat another one. Check your activity first.",
     fogCertificateExpired:
       "The certificate of your Fog server or the recipient’s has expired. Its users can’t send or receive payments until the operator renews it.",
     recipientUnreachable:

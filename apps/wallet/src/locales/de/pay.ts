@@ -27,7 +27,8 @@ export const pay: Pick<
       nothingAfterFee: "Die Netzwerkgebühr würde den gesamten Betrag aufbrauchen, den du erhältst.",
       feeChanged:
         "Die Netzwerkgebühr ist seit der Prüfung gestiegen, daher wurde diese Transaktion nicht gesendet. Die neue Gebühr muss erst bestätigt werden.",
-      feeTooHigh: "Die Netzwerkgebühr ist gerade ungewöhnlich hoch. Versuche es später erneut.",
+      repeated:
+        "Die Wallet hat diese Zahlung nicht gesendet, da sie eine andere wiederholen könnte. Prüfe zuerst deine Aktivität.",
       fogCertificateExpired:
         "Das Zertifikat deines Fog-Servers oder des Fog-Servers des Empfängers ist abgelaufen. Seine Nutzer können keine Zahlungen senden oder empfangen, bis der Betreiber es erneuert.",
       recipientUnreachable:
@@ -137,20 +138,6 @@ export const pay: Pick<
     requestNote: (note) => `Notiz zur Anfrage: „${note}“`,
     requestSite: (host) => `Link zurück laut Anfrage: ${host}`,
     requestUnverified: "Diese Angaben stammen vom Absender der Anfrage. Die Wallet kann sie nicht prüfen.",
-    alreadyPaid: "Du hast für diese Anfrage bereits eine Zahlung gesendet",
-    alreadyPaidAddress: "Du hast bereits eine Zahlung an diese Adresse gesendet",
-    alreadyPaidAdvice: "Fahre nur fort, wenn du eine weitere Zahlung senden möchtest.",
-    invoiceAdvice:
-      "Öffne die Bezahlseite, um den aktuellen Stand der Rechnung zu sehen, bevor du erneut zahlst.",
-    paidInFull: "Du hast diese Anfrage bereits vollständig bezahlt",
-    paidInFullAdvice: "Fahre nur fort, wenn du sie noch einmal bezahlen möchtest.",
-    sentInTotal: (amount) => `Du hast insgesamt ${amount} gesendet.`,
-    sentInBatch:
-      "Eine Zahlung an mehrere Empfänger enthielt diese Anfrage, aber ihr Anteil ist auf diesem Gerät nicht bekannt.",
-    sentByAddress: (amount) =>
-      `Du hast ${amount} direkt an die Adresse gesendet. Das wird möglicherweise auf diese Anfrage angerechnet.`,
-    includesAccounts: (names) => `Darin sind Zahlungen deiner anderen Konten enthalten: ${names}.`,
-    lastPaidOn: (day) => `Deine letzte Zahlung war am ${day}.`,
     expired: "Diese Anfrage ist abgelaufen",
     expiredAdvice: (time) =>
       `Die Frist des Links endete am ${time}. Der Empfänger akzeptiert eine verspätete Zahlung möglicherweise nicht. Bitte ihn um eine neue Anfrage.`,
@@ -529,14 +516,6 @@ export const pay: Pick<
       keyReused:
         "Bei dieser Zahlung gab es einen Konflikt mit einer früheren. Von deinem Konto wurde nichts abgebucht.",
     },
-    justPaid: "Du hast diesen Empfänger gerade bezahlt",
-    justPaidText: (amount) =>
-      `Deine Zahlung über ${amount} wurde bestätigt. Wenn du fortfährst, sendest du eine weitere Zahlung.`,
-    earlierPayment: "Du hast bereits eine Zahlung an diesen Empfänger begonnen",
-    earlierPaymentText: (amount) =>
-      `Deine Zahlung über ${amount} ist noch nicht bestätigt. Wenn du fortfährst, könnten beide Zahlungen ausgeführt werden.`,
-    viewPayment: "Zahlung anzeigen",
-    fromAccount: (name) => `Die frühere Zahlung stammt von deinem Konto „${name}“.`,
     switchedTo: (name) => `Zum Konto „${name}“ gewechselt`,
     youReceive: "Du erhältst",
     fee: "Netzwerkgebühr",
@@ -668,5 +647,38 @@ export const pay: Pick<
     cannotPrepare: "Zahlung konnte nicht vorbereitet werden",
     tryAgain: "Erneut versuchen",
     passwordRequired: (amount) => `Ab ${amount} ist dein Passwort erforderlich.`,
+    unusualFee: {
+      title: "Die Netzwerkgebühr ist ungewöhnlich hoch",
+      advice:
+        "Das kann vorübergehend sein, oder ein Server meldet eine falsche Gebühr. Versuche es später erneut, wenn du nicht sicher bist, dass du sie zahlen möchtest.",
+      usual: "Übliche Gebühr",
+      allow: "Diese Gebühr erlauben",
+    },
+    repeats: {
+      alreadyPaid: "Du hast für diese Anfrage bereits eine Zahlung gesendet",
+      alreadyPaidAddress: "Du hast bereits eine Zahlung an diese Adresse gesendet",
+      alreadyPaidAdvice: "Fahre nur fort, wenn du eine weitere Zahlung senden möchtest.",
+      invoiceAdvice:
+        "Öffne die Bezahlseite, um den aktuellen Stand der Rechnung zu sehen, bevor du erneut zahlst.",
+      paidInFull: "Du hast diese Anfrage bereits vollständig bezahlt",
+      paidInFullAdvice: "Fahre nur fort, wenn du sie noch einmal bezahlen möchtest.",
+      sentInTotal: (amount) => `Du hast insgesamt ${amount} gesendet.`,
+      sentInBatch:
+        "Eine Zahlung an mehrere Empfänger enthielt diese Anfrage, aber ihr Anteil ist auf diesem Gerät nicht bekannt.",
+      includesAccounts: (names) => `Darin sind Zahlungen deiner anderen Konten enthalten: ${names}.`,
+      lastPaidOn: (day) => `Deine letzte Zahlung war am ${day}.`,
+      justPaid: "Du hast diesen Empfänger gerade bezahlt",
+      justPaidText: (amount) =>
+        `Deine Zahlung über ${amount} wurde bestätigt. Wenn du fortfährst, sendest du eine weitere Zahlung.`,
+      earlierPayment: "Du hast bereits eine Zahlung an diesen Empfänger begonnen",
+      earlierPaymentText: (amount) =>
+        `Deine Zahlung über ${amount} ist noch nicht bestätigt. Wenn du fortfährst, könnten beide Zahlungen ausgeführt werden.`,
+      viewPayment: "Zahlung anzeigen",
+      fromAccount: (name) => `Die frühere Zahlung stammt von deinem Konto „${name}“.`,
+      earlierGift: "Du hast bereits ein Geschenk über diesen Betrag begonnen",
+      morePayments: (count) =>
+        count === 1 ? "Es gibt 1 weitere ähnliche Zahlung." : `Es gibt ${count} weitere ähnliche Zahlungen.`,
+      notSent: "Diese Zahlung wurde nicht gesendet, da sie eine andere wiederholen könnte",
+    },
   },
 };

@@ -28,8 +28,7 @@ export const pay: Pick<
       nothingAfterFee: "La comisión de red consumiría todo el importe que recibes.",
       feeChanged:
         "La comisión de red subió después de la revisión, por lo que esta transacción no se envió. Es necesario revisar la nueva comisión.",
-      feeTooHigh:
-        "En este momento, la comisión de red es mucho más alta de lo habitual. Inténtalo más tarde.",
+      repeated: "Este pago no se envió porque podría repetir otro. Revisa primero tu actividad.",
       fogCertificateExpired:
         "El certificado de tu servidor Fog o el del destinatario caducó. Sus usuarios no pueden enviar ni recibir pagos hasta que el operador lo renueve.",
       recipientUnreachable:
@@ -137,19 +136,6 @@ export const pay: Pick<
     requestNote: (note) => `Su nota: “${note}”`,
     requestSite: (host) => `Su enlace de regreso: ${host}`,
     requestUnverified: "Estos datos los indica quien solicita el pago. La billetera no puede verificarlos.",
-    alreadyPaid: "Ya enviaste un pago para esta solicitud",
-    alreadyPaidAddress: "Ya enviaste un pago a esta dirección",
-    alreadyPaidAdvice: "Continúa solo si quieres enviar otro pago.",
-    invoiceAdvice: "Antes de volver a pagar, abre la página de pago para ver el estado actual de la factura.",
-    paidInFull: "Ya pagaste esta solicitud por completo",
-    paidInFullAdvice: "Continúa solo si quieres pagarla de nuevo.",
-    sentInTotal: (amount) => `Enviaste ${amount} en total.`,
-    sentInBatch:
-      "Un pago a varios destinatarios incluyó esta solicitud, pero su parte no se conoce en este dispositivo.",
-    sentByAddress: (amount) =>
-      `Enviaste ${amount} directamente a la dirección, lo que podría contar para esta solicitud.`,
-    includesAccounts: (names) => `Esto incluye pagos de tus otras cuentas: ${names}.`,
-    lastPaidOn: (day) => `Tu último pago fue el ${day}.`,
     expired: "Esta solicitud venció",
     expiredAdvice: (time) =>
       `El plazo del enlace terminó el ${time}. Es posible que el destinatario no acepte un pago tardío, así que pide una nueva solicitud.`,
@@ -515,13 +501,6 @@ export const pay: Pick<
       outputTaken: "Este pago entró en conflicto con otra transacción. No salieron fondos de tu cuenta.",
       keyReused: "Este pago entró en conflicto con uno anterior. No salieron fondos de tu cuenta.",
     },
-    justPaid: "Acabas de pagar a este destinatario",
-    justPaidText: (amount) => `Tu pago de ${amount} se confirmó. Si continúas, enviarás otro pago.`,
-    earlierPayment: "Ya iniciaste un pago a este destinatario",
-    earlierPaymentText: (amount) =>
-      `Tu pago de ${amount} no se ha confirmado. Si continúas, podrían completarse los dos pagos.`,
-    viewPayment: "Ver pago",
-    fromAccount: (name) => `El pago anterior es de tu cuenta “${name}”.`,
     switchedTo: (name) => `Cambiaste a la cuenta “${name}”`,
     youReceive: "Recibes",
     fee: "Comisión de red",
@@ -651,5 +630,37 @@ export const pay: Pick<
     cannotPrepare: "No se pudo preparar este pago",
     tryAgain: "Reintentar",
     passwordRequired: (amount) => `Se requiere la contraseña a partir de ${amount}.`,
+    unusualFee: {
+      title: "La comisión de red es mucho más alta de lo habitual",
+      advice:
+        "Puede ser algo temporal, o un servidor podría estar indicando una comisión falsa. Inténtalo más tarde, salvo que de verdad quieras pagarla.",
+      usual: "Comisión habitual",
+      allow: "Permitir esta comisión",
+    },
+    repeats: {
+      alreadyPaid: "Ya enviaste un pago para esta solicitud",
+      alreadyPaidAddress: "Ya enviaste un pago a esta dirección",
+      alreadyPaidAdvice: "Continúa solo si quieres enviar otro pago.",
+      invoiceAdvice:
+        "Antes de volver a pagar, abre la página de pago para ver el estado actual de la factura.",
+      paidInFull: "Ya pagaste esta solicitud por completo",
+      paidInFullAdvice: "Continúa solo si quieres pagarla de nuevo.",
+      sentInTotal: (amount) => `Enviaste ${amount} en total.`,
+      sentInBatch:
+        "Un pago a varios destinatarios incluyó esta solicitud, pero su parte no se conoce en este dispositivo.",
+      includesAccounts: (names) => `Esto incluye pagos de tus otras cuentas: ${names}.`,
+      lastPaidOn: (day) => `Tu último pago fue el ${day}.`,
+      justPaid: "Acabas de pagar a este destinatario",
+      justPaidText: (amount) => `Tu pago de ${amount} se confirmó. Si continúas, enviarás otro pago.`,
+      earlierPayment: "Ya iniciaste un pago a este destinatario",
+      earlierPaymentText: (amount) =>
+        `Tu pago de ${amount} no se ha confirmado. Si continúas, podrían completarse los dos pagos.`,
+      viewPayment: "Ver pago",
+      fromAccount: (name) => `El pago anterior es de tu cuenta “${name}”.`,
+      earlierGift: "Ya iniciaste un regalo por este monto",
+      morePayments: (count) =>
+        count === 1 ? "Hay 1 pago similar más." : `Hay ${count} pagos similares más.`,
+      notSent: "Este pago no se envió porque podría repetir otro",
+    },
   },
 };

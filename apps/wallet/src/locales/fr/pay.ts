@@ -26,7 +26,8 @@ export const pay: Pick<
       nothingAfterFee: "Les frais de réseau absorberaient la totalité du montant que vous recevez.",
       feeChanged:
         "Les frais de réseau ont augmenté depuis la vérification. Cette transaction n’a donc pas été envoyée. Vérifiez les nouveaux frais pour continuer.",
-      feeTooHigh: "Les frais de réseau sont anormalement élevés en ce moment. Réessayez plus tard.",
+      repeated:
+        "Ce paiement n’a pas été envoyé, car il pourrait faire doublon. Vérifiez d’abord votre activité.",
       fogCertificateExpired:
         "Le certificat de votre serveur Fog ou de celui du destinataire a expiré. Ses utilisateurs ne peuvent ni envoyer ni recevoir de paiements tant que l’opérateur ne l’a pas renouvelé.",
       recipientUnreachable:
@@ -138,20 +139,6 @@ export const pay: Pick<
     requestNote: (note) => `Note du destinataire : « ${note} »`,
     requestSite: (host) => `Lien de retour indiqué : ${host}`,
     requestUnverified: "Ces informations proviennent du demandeur. Le portefeuille ne peut pas les vérifier.",
-    alreadyPaid: "Vous avez déjà envoyé un paiement pour cette demande",
-    alreadyPaidAddress: "Vous avez déjà envoyé un paiement à cette adresse",
-    alreadyPaidAdvice: "Ne continuez que si vous souhaitez envoyer un autre paiement.",
-    invoiceAdvice:
-      "Avant de payer à nouveau, ouvrez la page de paiement pour voir l’état actuel de la facture.",
-    paidInFull: "Vous avez déjà payé cette demande en totalité",
-    paidInFullAdvice: "Ne continuez que si vous souhaitez la payer à nouveau.",
-    sentInTotal: (amount) => `Vous avez envoyé ${amount} au total.`,
-    sentInBatch:
-      "Un paiement à plusieurs destinataires incluait cette demande, mais sa part n’est pas connue sur cet appareil.",
-    sentByAddress: (amount) =>
-      `Vous avez envoyé ${amount} directement à l’adresse, ce qui compte peut-être pour cette demande.`,
-    includesAccounts: (names) => `Cela inclut les paiements de vos autres comptes : ${names}.`,
-    lastPaidOn: (day) => `Votre dernier paiement date du ${day}.`,
     expired: "Cette demande a expiré",
     expiredAdvice: (time) =>
       `Le lien a expiré le ${time}. Le destinataire peut refuser un paiement tardif. Demandez-lui un nouveau lien.`,
@@ -528,14 +515,6 @@ export const pay: Pick<
         "Ce paiement était en conflit avec une autre transaction. Votre compte n’a pas été débité.",
       keyReused: "Ce paiement était en conflit avec un paiement précédent. Votre compte n’a pas été débité.",
     },
-    justPaid: "Vous venez de payer ce destinataire",
-    justPaidText: (amount) =>
-      `Votre paiement de ${amount} a été confirmé. Si vous continuez, vous enverrez un autre paiement.`,
-    earlierPayment: "Vous avez déjà lancé un paiement vers ce destinataire",
-    earlierPaymentText: (amount) =>
-      `Votre paiement de ${amount} n’a pas été confirmé. Si vous continuez, les deux paiements pourraient aboutir.`,
-    viewPayment: "Voir le paiement",
-    fromAccount: (name) => `Le paiement précédent provient de votre compte « ${name} ».`,
     switchedTo: (name) => `Le compte « ${name} » est maintenant sélectionné`,
     youReceive: "Vous recevez",
     fee: "Frais de réseau",
@@ -667,5 +646,38 @@ export const pay: Pick<
     cannotPrepare: "Impossible de préparer ce paiement",
     tryAgain: "Réessayer",
     passwordRequired: (amount) => `Mot de passe requis à partir de ${amount}.`,
+    unusualFee: {
+      title: "Les frais de réseau sont anormalement élevés",
+      advice:
+        "Cela peut être temporaire, ou un serveur indique peut-être de faux frais. Réessayez plus tard, sauf si vous tenez à les payer.",
+      usual: "Frais habituels",
+      allow: "Autoriser ces frais",
+    },
+    repeats: {
+      alreadyPaid: "Vous avez déjà envoyé un paiement pour cette demande",
+      alreadyPaidAddress: "Vous avez déjà envoyé un paiement à cette adresse",
+      alreadyPaidAdvice: "Ne continuez que si vous souhaitez envoyer un autre paiement.",
+      invoiceAdvice:
+        "Avant de payer à nouveau, ouvrez la page de paiement pour voir l’état actuel de la facture.",
+      paidInFull: "Vous avez déjà payé cette demande en totalité",
+      paidInFullAdvice: "Ne continuez que si vous souhaitez la payer à nouveau.",
+      sentInTotal: (amount) => `Vous avez envoyé ${amount} au total.`,
+      sentInBatch:
+        "Un paiement à plusieurs destinataires incluait cette demande, mais sa part n’est pas connue sur cet appareil.",
+      includesAccounts: (names) => `Cela inclut les paiements de vos autres comptes : ${names}.`,
+      lastPaidOn: (day) => `Votre dernier paiement date du ${day}.`,
+      justPaid: "Vous venez de payer ce destinataire",
+      justPaidText: (amount) =>
+        `Votre paiement de ${amount} a été confirmé. Si vous continuez, vous enverrez un autre paiement.`,
+      earlierPayment: "Vous avez déjà lancé un paiement vers ce destinataire",
+      earlierPaymentText: (amount) =>
+        `Votre paiement de ${amount} n’a pas été confirmé. Si vous continuez, les deux paiements pourraient aboutir.`,
+      viewPayment: "Voir le paiement",
+      fromAccount: (name) => `Le paiement précédent provient de votre compte « ${name} ».`,
+      earlierGift: "Vous avez déjà lancé un cadeau de ce montant",
+      morePayments: (count) =>
+        count === 1 ? "Il y a 1 autre paiement similaire." : `Il y a ${count} autres paiements similaires.`,
+      notSent: "Ce paiement n’a pas été envoyé, car il pourrait faire doublon",
+    },
   },
 };

@@ -27,7 +27,7 @@ export const pay: Pick<
       nothingAfterFee: "A taxa de rede consumiria todo o valor que você recebe.",
       feeChanged:
         "A taxa de rede aumentou após a revisão, por isso esta transação não foi enviada. Revise a nova taxa para continuar.",
-      feeTooHigh: "A taxa de rede está muito acima do normal agora. Tente de novo mais tarde.",
+      repeated: "Este pagamento não foi enviado porque pode repetir outro. Confira primeiro a sua atividade.",
       fogCertificateExpired:
         "O certificado do seu servidor Fog ou do servidor do destinatário expirou. Os usuários dele não podem enviar nem receber pagamentos até que o operador o renove.",
       recipientUnreachable:
@@ -131,19 +131,6 @@ export const pay: Pick<
     requestNote: (note) => `Descrição de quem cobrou: “${note}”`,
     requestSite: (host) => `Link de retorno informado: ${host}`,
     requestUnverified: "Estes dados vêm de quem cobrou. A carteira não pode verificá-los.",
-    alreadyPaid: "Você já enviou um pagamento para esta cobrança",
-    alreadyPaidAddress: "Você já enviou um pagamento para este endereço",
-    alreadyPaidAdvice: "Só continue se quiser enviar outro pagamento.",
-    invoiceAdvice: "Antes de pagar de novo, abra a página de pagamento para ver a situação atual da fatura.",
-    paidInFull: "Você já pagou esta cobrança integralmente",
-    paidInFullAdvice: "Só continue se quiser pagá-la de novo.",
-    sentInTotal: (amount) => `Você enviou ${amount} no total.`,
-    sentInBatch:
-      "Um pagamento para vários destinatários incluiu esta cobrança, mas a parte dela não é conhecida neste dispositivo.",
-    sentByAddress: (amount) =>
-      `Você enviou ${amount} diretamente para o endereço, o que pode contar para esta cobrança.`,
-    includesAccounts: (names) => `Isso inclui pagamentos das suas outras contas: ${names}.`,
-    lastPaidOn: (day) => `Seu último pagamento foi em ${day}.`,
     expired: "Esta cobrança expirou",
     expiredAdvice: (time) =>
       `O prazo do link terminou em ${time}. O destinatário pode não aceitar um pagamento atrasado, então peça uma nova cobrança.`,
@@ -498,14 +485,6 @@ export const pay: Pick<
       outputTaken: "Este pagamento entrou em conflito com outra transação. Nenhum valor saiu da sua conta.",
       keyReused: "Este pagamento entrou em conflito com um anterior. Nenhum valor saiu da sua conta.",
     },
-    justPaid: "Você acabou de pagar este destinatário",
-    justPaidText: (amount) =>
-      `Seu pagamento de ${amount} foi confirmado. Se você continuar, enviará outro pagamento.`,
-    earlierPayment: "Você já iniciou um pagamento para este destinatário",
-    earlierPaymentText: (amount) =>
-      `Seu pagamento de ${amount} ainda não foi confirmado. Se você continuar, os dois pagamentos podem ser concluídos.`,
-    viewPayment: "Ver pagamento",
-    fromAccount: (name) => `O pagamento anterior é da sua conta “${name}”.`,
     switchedTo: (name) => `Você mudou para a conta “${name}”`,
     youReceive: "Você recebe",
     fee: "Taxa de rede",
@@ -628,5 +607,38 @@ export const pay: Pick<
     cannotPrepare: "Não foi possível preparar o pagamento",
     tryAgain: "Tentar de novo",
     passwordRequired: (amount) => `Senha obrigatória a partir de ${amount}.`,
+    unusualFee: {
+      title: "A taxa de rede está muito acima do normal",
+      advice:
+        "Isso pode ser temporário, ou um servidor pode estar informando uma taxa falsa. Tente de novo mais tarde, a menos que você tenha certeza de que quer pagá-la.",
+      usual: "Taxa normal",
+      allow: "Permitir esta taxa",
+    },
+    repeats: {
+      alreadyPaid: "Você já enviou um pagamento para esta cobrança",
+      alreadyPaidAddress: "Você já enviou um pagamento para este endereço",
+      alreadyPaidAdvice: "Só continue se quiser enviar outro pagamento.",
+      invoiceAdvice:
+        "Antes de pagar de novo, abra a página de pagamento para ver a situação atual da fatura.",
+      paidInFull: "Você já pagou esta cobrança integralmente",
+      paidInFullAdvice: "Só continue se quiser pagá-la de novo.",
+      sentInTotal: (amount) => `Você enviou ${amount} no total.`,
+      sentInBatch:
+        "Um pagamento para vários destinatários incluiu esta cobrança, mas a parte dela não é conhecida neste dispositivo.",
+      includesAccounts: (names) => `Isso inclui pagamentos das suas outras contas: ${names}.`,
+      lastPaidOn: (day) => `Seu último pagamento foi em ${day}.`,
+      justPaid: "Você acabou de pagar este destinatário",
+      justPaidText: (amount) =>
+        `Seu pagamento de ${amount} foi confirmado. Se você continuar, enviará outro pagamento.`,
+      earlierPayment: "Você já iniciou um pagamento para este destinatário",
+      earlierPaymentText: (amount) =>
+        `Seu pagamento de ${amount} ainda não foi confirmado. Se você continuar, os dois pagamentos podem ser concluídos.`,
+      viewPayment: "Ver pagamento",
+      fromAccount: (name) => `O pagamento anterior é da sua conta “${name}”.`,
+      earlierGift: "Você já iniciou um presente deste valor",
+      morePayments: (count) =>
+        count === 1 ? "Há mais 1 pagamento semelhante." : `Há mais ${count} pagamentos semelhantes.`,
+      notSent: "Este pagamento não foi enviado porque pode repetir outro",
+    },
   },
 };

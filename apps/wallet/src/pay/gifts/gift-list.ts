@@ -1,5 +1,5 @@
 import type { Gift } from "@mobilecoin-ts/sdk";
-import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
+import { INTERNALS, type RepeatCheck } from "@mobilecoin-ts/sdk/internal/values";
 import { createIdempotencyKey, type FromWorker, type PageWallet } from "@mobilecoin-ts/sdk/worker";
 import { computed, type ReadonlySignal, signal } from "@preact/signals";
 import { sanitizeText } from "../../codes/untrusted-text.ts";
@@ -98,7 +98,12 @@ export class GiftList {
   }
 
   /** Returns the call that funds a new gift. It throws the same errors as `gifts.create`. */
-  funding(gift: NewGift, maxFee: bigint, id: string = createIdempotencyKey()): PaymentCall {
+  funding(
+    gift: NewGift,
+    maxFee: bigint,
+    id: string = createIdempotencyKey(),
+    repeats?: RepeatCheck,
+  ): PaymentCall {
     const { value, tokenId, note } = gift;
     const send = async () => {
       await this.#records.change((all) => [
@@ -106,7 +111,7 @@ export class GiftList {
         { ...gift, id, createdAt: this.#now(), code: undefined },
       ]);
       try {
-        await this.#wallet.gifts.create(value, { tokenId, note, idempotencyKey: id, maxFee });
+        await this.#wallet.gifts.create(value, { tokenId, note, idempotencyKey: id, maxFee, repeats });
         return { id };
       } catch (error) {
         if ((await this.#wallet.payment(id)) === undefined) await this.dismiss(id);
@@ -180,7 +185,7 @@ export class GiftList {
       // Every transaction has a fee, so this call can find the gift but can never fund it.
       await this.#wallet.gifts.create(value, { tokenId, note, idempotencyKey: id, maxFee: 0n });
     } catch (error) {
-      if (failureReasonOf(error) !== "feeTooHigh") throw error;
+      if (failureReasonOf(error) !== "feeChanged") throw error;
     }
     return this.#wallet.payment(id);
   }

@@ -2,9 +2,8 @@ import { type Amount, createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { Button, date, Field, Form, go, Page } from "@mobilecoin-ts/ui";
 import { useState } from "preact/hooks";
 import { useAccount } from "../../session/index.ts";
-import { sendTracked } from "../../spend/journaled.ts";
-import type { Spend } from "../../spend/spend-review.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
+import { useSpender } from "../../spend/use-spend-review.ts";
 import type { AmountEntry } from "../amount/amount-entry.ts";
 import { SpendAmountField } from "../amount/spend-amount-field.tsx";
 import { useAmountForm } from "../amount/use-amount-form.ts";
@@ -12,6 +11,7 @@ import { useOrder } from "../merge-for.tsx";
 import { fundingPath } from "./funding-page.tsx";
 import type { GiftList } from "./gift-list.ts";
 import { messages } from "./messages.ts";
+import { newGiftSpend } from "./new-gift-spend.ts";
 import { readReminder } from "./read-reminder.ts";
 
 /** The maximum size of a gift note in the ledger, in bytes. */
@@ -19,7 +19,7 @@ const MAX_NOTE_BYTES = 53;
 
 /** Renders the form and the review for a new gift. */
 export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding"> }) {
-  const account = useAccount();
+  const spender = { ...useSpender(), code: useAccount().code };
   const [entry, setEntry] = useState<AmountEntry>({ typed: "" });
   const [note, setNote] = useState("");
   const [day, setDay] = useState("");
@@ -29,16 +29,6 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
   const isTooLong = new TextEncoder().encode(note.trim()).length > MAX_NOTE_BYTES;
   const { remindAt, problem: dayProblem } = readReminder(day, new Date());
   const isReady = value !== undefined && form.error === undefined && !isTooLong && dayProblem === undefined;
-
-  const createSpend = ({ id, value, tokenId }: NonNullable<typeof order>): Spend => ({
-    action: "createGift",
-    terms: { id, purpose: "fundGift", tokenId, amount: value },
-    outflow: { value, tokenId },
-    // A gift has the same fee as any other payment.
-    quote: () => account.wallet.quote({ to: account.code, amount: value, tokenId }),
-    send: (maxFee) =>
-      sendTracked(account, list.funding({ value, tokenId, note: note.trim(), remindAt }, maxFee, id)),
-  });
 
   if (mergePage) return mergePage;
   return (
@@ -81,7 +71,12 @@ export function NewGiftPage({ list }: { readonly list: Pick<GiftList, "funding">
           title={messages.reviewGift}
           amount={order}
           pays={order}
-          spend={createSpend(order)}
+          spend={newGiftSpend(spender, list, order.id, {
+            value: order.value,
+            tokenId: order.tokenId,
+            note: note.trim(),
+            remindAt,
+          })}
           facts={[remindAt && { name: messages.reminder, value: date(remindAt) }]}
           label={messages.holdToCreate}
           onSent={() => go(fundingPath(order.id), { replace: true })}

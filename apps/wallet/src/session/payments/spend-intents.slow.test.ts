@@ -2,10 +2,10 @@ import { AccountKey } from "@mobilecoin-ts/account";
 import { createIdempotencyKey } from "@mobilecoin-ts/sdk/worker";
 import { afterEach, expect, test, vi } from "vitest";
 import { CONFIRMED_PREFIX } from "../../browser/local-storage.ts";
-import { listRepeated, listUnsynced } from "../../payments/recent-payments.ts";
+import { listUnsynced } from "../../payments/recent-payments.ts";
 import { giftSpend } from "../../spend/link-spends.ts";
 import { paymentSpend } from "../../spend/payment-spend.ts";
-import { SpendReview } from "../../spend/spend-review.ts";
+import { type Spend, SpendReview } from "../../spend/spend-review.ts";
 import { VaultError } from "../../vault/error.ts";
 import type { VaultData } from "../../vault/records/vault-record.ts";
 import { ledgerWithDecoys } from "../testing/decoys.ts";
@@ -30,12 +30,13 @@ async function openTabs() {
   const browser = new TestBrowser(ledger);
   ledger.fund(AccountKey.fromMnemonic(browser.words).defaultSubaddress, [3n * MOB]);
   const openTab = async () => {
-    const { vault, notes, account } = (await browser.openTab()).session;
+    const { session } = await browser.openTab();
+    const { vault, account } = session;
     await account.value.refresh();
     return {
       ...account.value,
       vault,
-      notes,
+      session,
       intents: new SpendIntents(vault, account.value, account.value.id),
     };
   };
@@ -45,10 +46,10 @@ async function openTabs() {
     const id = createIdempotencyKey();
     const gate = Promise.withResolvers<void>();
     const spend = paymentSpend(tab, { id, to: tab.code, amount: MOB, tokenId: 0n });
-    const send = (fee: bigint) => gate.promise.then(() => spend.send(fee));
+    const send: Spend["send"] = (...approval) => gate.promise.then(() => spend.send(...approval));
     const review = new SpendReview({ ...spend, send }, tab.intents);
     await review.quote();
-    const done = review.confirm(review.state.value);
+    const done = review.confirm(review.state.value, review.repeats);
     await expect
       .poll(() => other.intents.all.value.at(-1))
       .toMatchObject({ id, amount: MOB, to: tab.code, isRunning: true });
@@ -70,15 +71,11 @@ test("every tab lists a stalled payment, and a stopped one until it is sent agai
   await expect.poll(() => other.intents.all.value).toEqual([]);
   expect(other.view.value.payments.has(id)).toBe(true);
 
-  const listPaid = (value: bigint, now = Date.now()) =>
-    listRepeated(other.view.value, { value, tokenId: 0n }, now).filter(({ outcome }) => outcome === "paid");
-  await expect.poll(() => other.refresh().then(() => listPaid(MOB))).toMatchObject([{ id }]);
+  await expect
+    .poll(() => other.refresh().then(() => other.view.value.payments.get(id)?.outcome))
+    .toBe("paid");
   await other.refresh();
-  expect([listPaid(1n), listPaid(MOB, Date.now() + 600_000), listUnsynced(other.view.value)]).toEqual([
-    [],
-    [],
-    [],
-  ]);
+  expect(listUnsynced(other.view.value)).toEqual([]);
   expect(listUnsynced({ ...before, payments: other.view.value.payments })).toMatchObject([{ id }]);
 });
 
@@ -206,6 +203,18 @@ test("does not mistake an earlier failure for its retry", () => {
       new Map([[failed.id, failed]]),
     );
   expect([check(1), check(3)]).toEqual([true, false]);
+});
+
+test("no tab lists a payment that the SDK rejects as a repeat, even if the user has left its review", async () => {
+  const { tab, other, confirm } = await openTabs();
+  const { id, gate, review, done } = await confirm();
+  review.leave();
+  await other.wallet.pay({ to: tab.code, amount: MOB });
+  gate.resolve();
+  await done;
+  expect(review.state.value).toMatchObject({ is: "ready", wasRejected: true });
+  await expect.poll(() => [tab.intents.all.value, other.intents.all.value]).toEqual([[], []]);
+  expect(await tab.wallet.payment(id)).toBeUndefined();
 });
 
 test("reports failed writes, and sends nothing without a record", async () => {

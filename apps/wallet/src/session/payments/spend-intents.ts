@@ -8,6 +8,7 @@
  */
 import { list, mapped, optional, refuseValue, struct, text, u64 } from "@mobilecoin-ts/documents";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
+import { isRepeatedPayment } from "@mobilecoin-ts/sdk/internal/values";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { CONFIRMED_PREFIX } from "../../browser/local-storage.ts";
 import { moment, type RecordKind, type VaultData, VaultRecord } from "../../vault/records/vault-record.ts";
@@ -103,7 +104,8 @@ export class SpendIntents {
   /**
    * Lists a spend while `send` runs, which resolves with the payment's id once the journal has it.
    *
-   * @param isWatched returns whether the user would see an error. If not, a failed payment stays listed.
+   * @param isWatched returns whether the user would see an error. If not, a failed payment stays listed, unless it
+   * was rejected as a repeat.
    * @throws the error of `send`, or the vault's error if the details cannot be stored, in which case nothing is sent
    */
   run(terms: SpendTerms, send: () => Promise<string | undefined>, isWatched: () => boolean) {
@@ -129,7 +131,7 @@ export class SpendIntents {
       } catch (error) {
         // The read fails if the wallet was locked, which closes the review before the user can read the error.
         const [read] = await Promise.allSettled([this.#account.payments.read(id)]);
-        if (read.status === "fulfilled" && isWatched()) this.#unmark(id);
+        if (isRepeatedPayment(error) || (read.status === "fulfilled" && isWatched())) this.#unmark(id);
         throw error;
       }
     });

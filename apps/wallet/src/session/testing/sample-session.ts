@@ -155,6 +155,8 @@ export interface SampleSessionOptions {
   readonly network?: Network;
 }
 
+const findNoRepeats = async () => ({ repeats: [], period: { since: 0 } });
+
 /** Creates a session for previewing screens. It shows the given data and holds changes in memory. */
 export function sampleSession(options: SampleSessionOptions = {}): Session {
   const createdAt = SAMPLE_NOW.getTime() - 90 * 24 * 60 * 60 * 1000;
@@ -169,7 +171,9 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     wallet: only<PageWallet>("wallet", {
       minimumFee: async (tokenId) => (tokenId ? 2_560n : 400_000_000n),
       [INTERNALS]: only<PageWallet[typeof INTERNALS]>("internals", {
-        readRequestTotal: async () => undefined,
+        findRepeats: findNoRepeats,
+        acknowledge: async () => {},
+        readRequestId: async () => undefined,
         ...options.internals,
       }),
       snapshot: only<PageSnapshot>("snapshot", {
@@ -199,12 +203,12 @@ export function sampleSession(options: SampleSessionOptions = {}): Session {
     },
     offers: { list: async () => [], listSynced: async () => [] },
   });
-  // The story's payments to a request belong to the selected account alone.
+  // The story's repeats belong to the selected account alone.
   const otherWallet = only<PageWallet>("wallet", {
     ...account.value.wallet,
     [INTERNALS]: only<PageWallet[typeof INTERNALS]>("internals", {
       ...options.internals,
-      readRequestTotal: async () => undefined,
+      findRepeats: findNoRepeats,
     }),
   });
   const people = signal(options.people ?? sampleContacts);

@@ -6,16 +6,17 @@ import { useAmountForm } from "../../pay/amount/use-amount-form.ts";
 import { ExpiryWarning } from "../../pay/expiry-warning.tsx";
 import { messages as payMessages } from "../../pay/messages.ts";
 import { PayeeHead } from "../../pay/payee-head.tsx";
-import { RepeatWarning } from "../../pay/repeat-warning.tsx";
 import { type CodeProblem, type Payee, understand } from "../../recipients/payee.ts";
 import { useAccount } from "../../session/index.ts";
-import { quoteFee } from "../../spend/spend-review.ts";
+import { unsignedSpend } from "../../spend/payment-spend.ts";
 import { SpendSheet } from "../../spend/spend-sheet.tsx";
+import { useSpender } from "../../spend/use-spend-review.ts";
 import { messages } from "./messages.ts";
 
 /** Renders the form that builds a payment for signing on another device. */
 export function PreparePayment() {
   const { wallet, refresh, code: ownCode } = useAccount();
+  const spender = useSpender();
   const [code, setCode] = useState("");
   const [entry, setEntry] = useState<AmountEntry>({ typed: "" });
   const [problem, setProblem] = useState<CodeProblem | "noAddress">();
@@ -72,16 +73,11 @@ export function PreparePayment() {
           title={messages.review}
           amount={order}
           pays={{ ...order, isToSelf: order.payee.address === ownCode }}
-          spend={{
-            quote: () => quoteFee(wallet, order.tokenId),
-            send: async (maxFee) =>
-              (
-                await wallet.prepareUnsigned(
-                  { to: order.payee.code, amount: order.value, tokenId: order.tokenId },
-                  { maxFee },
-                )
-              ).id,
-          }}
+          spend={unsignedSpend(spender, {
+            to: order.payee.code,
+            amount: order.value,
+            tokenId: order.tokenId,
+          })}
           label={messages.preparePayment}
           failed={messages.prepareFailed}
           isClick
@@ -90,7 +86,6 @@ export function PreparePayment() {
         >
           <PayeeHead payee={order.payee} />
           <ExpiryWarning payee={order.payee} />
-          <RepeatWarning payee={order.payee} order={order} />
         </SpendSheet>
       )}
     </Section>
