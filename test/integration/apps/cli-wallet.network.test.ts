@@ -32,7 +32,7 @@ async function run(
     answer,
     file = network.file,
     dataDir = network.dataDir,
-  }: { answer?: () => string; file?: string; dataDir?: string } = {},
+  }: { answer?: () => string | Promise<string>; file?: string; dataDir?: string } = {},
 ) {
   const createStream = () =>
     Object.assign(new PassThrough({ encoding: "utf8" }), { isTTY: answer !== undefined });
@@ -40,7 +40,8 @@ async function run(
   let err = "";
   terminal.err.on("data", (text: string) => {
     err += text;
-    if (/\[y\/N\]|assphrase.*: $/.test(text)) setImmediate(() => terminal.input.write(`${answer?.()}\n`));
+    if (/\[y\/N\]|assphrase.*: $/.test(text))
+      setImmediate(async () => terminal.input.write(`${await answer?.()}\n`));
   });
   await runWords([...line.split(" "), "--network", file, "--data-dir", dataDir], { terminal });
   return { out: String(terminal.out.read() ?? ""), err };
@@ -86,6 +87,61 @@ test("a repeated request is named before the review's only question", async () =
   expect(err).toMatch(/already paid 1 MOB for this request[^?]*Send this payment\?[^?]*$/);
 });
 
+/** Returns an answer that confirms a prompt after another command has run. */
+const confirmAfter = (line: string) => async () => {
+  await run(line);
+  return "y";
+};
+
+test("an answer approves the repeats that send has shown, and no later one", async () => {
+  const send = "send --from ann --to bob --amount 1";
+  await run(`${send} --yes`);
+  await expect(run(send, { answer: confirmAfter(`${send} --yes --idempotency-key other`) })).rejects.toThrow(
+    "may repeat another one",
+  );
+  expect(await balance("bob")).toBe("12 MOB");
+  const { err } = await run(send, { answer: () => "y" });
+  expect(err).toMatch(/^(warning: this account already paid 1 MOB.*\n){2}Network/);
+  expect(await balance("bob")).toBe("13 MOB");
+});
+
+test("an answer approves the repeats that send --all has shown, and no later one", async () => {
+  const sweep = "send --from ann --to bob --all --reserve 5";
+  await run(`${sweep} --yes`);
+  network.memory.fund(network.ann, [5n * MOB]);
+  expect((await run(sweep, { answer: () => "y" })).err).toMatch(/^warning: .* already paid 4.9996 MOB/);
+  network.memory.fund(network.ann, [2n * MOB]);
+  const answer = confirmAfter("send --from ann --to bob --amount 1.9996 --yes");
+  await expect(run(sweep, { answer })).rejects.toThrow("may repeat another one");
+  expect(await balance("ann")).toBe("5 MOB");
+});
+
+test("an answer approves the repeats that payout has shown, and a later one stops the run", async () => {
+  const list = join(network.dataDir, "list.csv");
+  writeFileSync(list, `id,address,amount (MOB)\na,${network.bob},1\nb,${network.bob},2`);
+  await run("send --from ann --to bob --amount 1 --yes");
+  const answer = confirmAfter("send --from ann --to bob --amount 2 --yes");
+  const payout = `payout ${list} --from ann --run march`;
+  await expect(run(payout, { answer })).rejects.toThrow("row 3 may repeat a new payment");
+  expect(readFileSync(join(network.dataDir, "list.march.result.csv"), "utf8")).toMatch(
+    /,paid,.*\r\n.*,unpaid,/,
+  );
+  expect(await balance("bob")).toBe("14 MOB");
+  expect((await run(payout, { answer: () => "y" })).out).toMatch(/^Paid 2 of 2 rows \(1 already/);
+});
+
+test.each(["--amount 1", "--all"])("a cancel during the review of %s stops that command", async (amount) => {
+  const payment = "--from ann --idempotency-key rent";
+  const answer = async () => {
+    await Promise.allSettled([run(`cancel ${payment} --yes`)]);
+    return "y";
+  };
+  await expect(run(`send ${payment} --to bob ${amount}`, { answer })).rejects.toThrow(
+    'stopped by "mobilecoin cancel"',
+  );
+  expect(network.memory.proposed).toEqual([]);
+});
+
 test("a link is not paid if it has expired before or during the review", async () => {
   const request = { address: network.bob, value: MOB, tokenId: 0n, memo: "", paymentId: 7n };
   const expiresAt = Math.floor(Date.now() / 1000) + 600;
@@ -107,11 +163,15 @@ test("nothing is sent without confirmation, above the confirmed fee, or to a dev
   const send = "send --from ann --to bob --amount 1";
   await expect(run(send)).rejects.toThrow("needs confirmation");
   await expect(run(send, { answer: () => "" })).rejects.toThrow("not confirmed");
-  await expect(run(`${send} --yes --max-fee 0.0003`)).rejects.toThrow("--max-fee is 0.0003 MOB");
+  await expect(run(`${send} --yes --max-fee 0.0003`)).rejects.toMatchObject({
+    cause: { message: "the fee is 0.0004 MOB, but --max-fee is 0.0003 MOB" },
+  });
   await expect(run("send --from ann --to devnet-0 --amount 1 --yes")).rejects.toThrow(
     "neither a local account",
   );
-  await expect(run(`${send}0`, { answer: () => "n" })).rejects.toThrow("insufficient funds");
+  await expect(run(`${send}0`, { answer: () => "n" })).rejects.toMatchObject({
+    cause: { code: "InsufficientFunds" },
+  });
   const answer = () => {
     network.memory.minimumFees = new Map([[0n, MOB]]);
     return "y";
@@ -273,8 +333,8 @@ test("send --all gives advice that works if the fee rises at submission", async 
       advice: expect.stringMatching(/with a new key.*mobilecoin cancel --from ann --network/),
     });
   }
-  expect((await run("cancel --from ann --idempotency-key a --yes")).out).toMatch(/^Cancelled/);
-  expect((await run(sweep)).out).toMatch(/^Paid 8 MOB/);
+  expect((await run("cancel --from ann --idempotency-key a --yes --max-fee 1")).out).toMatch(/^Cancelled/);
+  expect((await run(`${sweep} --max-fee 1`)).out).toMatch(/^Paid 8 MOB/);
 });
 
 test("send --all leaves nothing behind if the fee drops during the prompt", async () => {
@@ -283,7 +343,7 @@ test("send --all leaves nothing behind if the fee drops during the prompt", asyn
     network.memory.minimumFees = new Map([[0n, MOB / 2n]]);
     return "y";
   };
-  const { out, err } = await run("send --from ann --to bob --all", { answer });
+  const { out, err } = await run("send --from ann --to bob --all --max-fee 1", { answer });
   expect(err).toMatch(/Amount +9 MOB.*Amount +9.5 MOB/s);
   expect(err).not.toContain("remains");
   expect(out).toMatch(/^Paid 9.5 MOB, fee 0.5 MOB/);

@@ -62,6 +62,16 @@ test("cancels a pending payment without submitting it again, and its key never p
   expect(ledger.proposed).toHaveLength(2);
 });
 
+test("pays an unusual fee only with --max-fee", async () => {
+  ledger.fates.push("forgotten");
+  await send();
+  ledger.minimumFees = new Map([[0n, MOB]]);
+  const cause = { message: expect.stringContaining("needs --max-fee") };
+  expect((await cancel("--yes")).error).toMatchObject({ exitCode: 4, cause });
+  expect(ledger.proposed).toHaveLength(1);
+  expect((await cancel("--max-fee", "1")).out).toMatch(/^Cancelled/);
+});
+
 test("stops a payment offline, so that no later command sends it, and finishes when it is repeated", async () => {
   ledger.fates.push("forgotten");
   await send();

@@ -19,9 +19,12 @@ Commas, semicolons or tabs separate cells. Other columns, empty rows and a title
 an address or are a column of units. A file can have up to 5,000 rows and 8 MiB. Use the same column options
 for every rerun.
 
-The summary warns about rows whose address and amount another run has paid in the last 14 days, or is paying
-from this data directory. With --yes, the command pays nothing if such a payment is still open, is less than two
-days old or has no timestamp, unless you add --allow-repeats.
+The summary warns about rows whose address and amount the account has paid outside this run in the last 14 days,
+and about other pending payments to a row's address from this data directory. Your answer at the prompt approves
+those payments. With --yes, or on a devnet without a terminal, the command pays nothing if a payment of a row's
+address and amount is pending, is less than two days old, has no known date, or was interrupted in the last
+seven days. It checks again before each transaction, and stops at a new repeat. --allow-repeats skips these
+checks, apart from the warning.
 
 Statuses in the result:
   paid     the payment is in the ledger; the row has its block and a receipt in hex
@@ -70,7 +73,7 @@ export function addPayoutCommand(program: Command, context: CommandContext): voi
     )
     .addOption(maxFeeOption())
     .addOption(yesOption())
-    .option("--allow-repeats", "with --yes, pay even if rows appear to repeat earlier payments");
+    .option("--allow-repeats", "pay even if rows appear to repeat payments outside this run");
   addOverwriteOption(payout)
     .addHelpText("after", PAYOUT_HELP)
     .addHelpText(

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
-import { SdkError } from "@mobilecoin-ts/sdk";
+import { openWallet, SdkError } from "@mobilecoin-ts/sdk";
 import { PayoutKeys } from "@mobilecoin-ts/sdk/internal";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { type Tx, txHash } from "@mobilecoin-ts/transaction";
@@ -13,6 +13,7 @@ import { runWords } from "../../../program.ts";
 import { removeWalletStores } from "../../../wallet/wallet-stores.ts";
 
 const MOB = 10n ** 12n;
+const DAY_MS = 86_400_000;
 const createAddress = () =>
   encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
 const [ann, ben] = [createAddress(), createAddress()];
@@ -246,20 +247,21 @@ test("keeps the result of each run", async () => {
   await payout(`address,amount\n${ann},1`);
   const march = readResult();
   runName = "April";
-  await payout(`address,amount\n${ann},1`);
+  await payout(`address,amount\n${ann},2`);
   expect([readResult(), readResult("april")]).toEqual([march, expect.stringContaining(",paid,3,")]);
 });
 
 test("warns about rows that another run has paid recently, or is paying", async () => {
   const list = `id,address,amount\na,${ann},1\nb,${ben},2\nc,${ben},0.5`;
-  const ages = [20, 1];
-  ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000) - (ages.shift() ?? 0) * 86_400);
-  ledger.fates.push("appended", "appended", "rejected");
+  ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000));
+  await payout(`id,address,amount\na,${ann},1`);
+  using _clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 15 * DAY_MS);
+  ledger.fates.push("appended", "rejected");
   await expect(payout(list)).rejects.toThrow("row 4 is not confirmed");
   expect(await payout(list, "--dry-run")).not.toContain("another run name");
   runName = "marhc";
   expect(await payout(list, "--dry-run")).toMatch(
-    /another run name\n +paid on [\d-]{10}: 1 \(row 3\)\n +not confirmed yet: 1 \(row 4\)/,
+    /another run name.*\n +paid on [\d-]{10}: 1 \(row 3\)\n +another amount is not confirmed yet: 1 \(row 3\)\n +not confirmed yet: 1 \(row 4\)/,
   );
   removeWalletStores(dataDir);
   expect(await payout(`${list}\nd,${ann},2`, "--dry-run", "--json")).toMatch(/"repeatedRows": ?\[\s*3\s*\]/);
@@ -310,10 +312,70 @@ test("--yes pays a list once if two runs start together", async () => {
 
 test("--yes pays the same list again after two days", async () => {
   const list = `address,amount\n${ann},1`;
-  ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000) - 49 * 3600);
+  ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000));
   await payout(list, "--yes");
+  using _clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 2 * DAY_MS + 1000);
   runName = "april";
   expect(await payout(list, "--yes")).toMatch(/another run name.*Paid 1 of 1 rows \(0 already/s);
+});
+
+const send = (to: string, amount: string, ...flags: readonly string[]) =>
+  runWords(["send", "--from", "devnet-0", "--to", to, "--amount", amount, ...flags], {
+    terminal: { out: new PassThrough(), err: new PassThrough() },
+    running: { dataDir, ledger },
+  });
+
+test.each([[["--yes"]], [[]]])(
+  "with %j and no person to ask, pays no row if send has paid one",
+  async (flags) => {
+    await send(ben, "2");
+    const list = `id,address,amount\na,${ann},1\nb,${ben},2`;
+    await expect(payout(list, ...flags)).rejects.toThrow(/^row 3 would repeat/);
+    expect(ledger.proposed).toHaveLength(1);
+    expect(await payout(list, ...flags, "--allow-repeats")).toContain("Paid 2 of 2 rows");
+  },
+);
+
+test("--yes only warns about a pending payment of another amount", async () => {
+  ledger.fund(devnetAccount(0).defaultSubaddress, [10n * MOB]);
+  ledger.fates.push("rejected");
+  await expect(send(ann, "2")).rejects.toThrow("not known yet");
+  expect(await payout(`address,amount\n${ann},1`, "--yes")).toMatch(/another amount is not.*Paid 1 of 1/s);
+});
+
+test("pays equal rows of one run, including one that is added on another machine", async () => {
+  const list = `id,address,amount\na,${ann},1\nb,${ann},1`;
+  expect(await payout(list, "--yes")).toContain("Paid 2 of 2 rows");
+  removeWalletStores(dataDir);
+  expect(await payout(`${list}\nc,${ann},1`, "--yes")).toContain("Paid 3 of 3 rows (2 already");
+});
+
+test.each([
+  ["a later row", ben, /,paid,3,.*\r\n.*,unpaid,,/, 4n],
+  ["the row that it must rebuild", ann, /,unpaid,,\r\n.*,unpaid,,/, 3n],
+])("stops if another device pays %s", async (_, to, statuses, blockCount) => {
+  await using device = await openWallet({ account: devnetAccount(0), network: ledger });
+  const propose = ledger.propose.bind(ledger);
+  // Both payments spend the account's only output, so the payout's transaction loses.
+  vi.spyOn(ledger, "propose").mockImplementationOnce(async (tx) => {
+    await (await device.pay({ to, amount: MOB })).confirmed();
+    return propose(tx);
+  });
+  await expect(payout(`id,address,amount\na,${ann},1\nb,${ben},1`, "--yes")).rejects.toMatchObject({
+    message: expect.stringMatching(/may repeat a new payment outside this run; the row was not paid$/),
+    advice: expect.stringContaining("--allow-repeats"),
+    exitCode: 1,
+  });
+  expect(readResult()).toMatch(statuses);
+  expect((await ledger.networkState()).blockCount).toBe(blockCount);
+});
+
+test("pays an unusual fee only with --max-fee", async () => {
+  const list = `address,amount\n${ann},1`;
+  ledger.minimumFees = new Map([[0n, MOB]]);
+  await expect(payout(list, "--yes")).rejects.toThrow("needs --max-fee");
+  expect(ledger.proposed).toEqual([]);
+  expect(await payout(list, "--yes", "--max-fee", "1")).toContain("Paid 1 of 1 rows");
 });
 
 test("--yes does not pay a row without an id whose address may have been edited", async () => {

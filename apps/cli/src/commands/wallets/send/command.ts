@@ -8,7 +8,8 @@ import type { SendOptions } from "./send-payment.ts";
 
 const SEND_HELP = `
 Outside a devnet, the command shows the payment and asks for confirmation, and never pays a higher fee than it
-showed. Once you confirm, it also resubmits the account's other pending payments.
+showed. That fee includes the merges that the payment needs if the funds are spread over too many outputs. Once
+you confirm, the command also resubmits the account's other pending payments.
 
 If --to names an encrypted account, the command needs its passphrase too, which detects an edited address.
 
@@ -19,20 +20,26 @@ Retries:
 
 Repeated payments:
   The command warns if a payment to the same address has an unknown outcome, if an equal one is less than ten
-  minutes old, or if the account has already paid the request in --to. With --yes and no key, it rejects a
-  repeated request, and the repeat of an equal send without a key on this machine. Otherwise, it still pays.
+  minutes old or was interrupted in the last seven days, or if the account has already paid the request in --to.
+  Your answer at the prompt approves the payments that the warnings name, and no later one.
+
+  With --yes, or on a devnet without a terminal, a command without a key exits with status 1 instead. It still
+  pays if the other payment has another amount, unless both are for a request that states an amount. With
+  --idempotency-key, the command warns and pays.
+
   These checks cannot see another machine's pending payments, or the blocks that --since skips.
 
 The whole balance:
   With --all, the command waits for pending payments, and merges outputs if one transaction cannot spend them
-  all. A retry keeps the amount that you confirmed, even if more funds have arrived. If the wallet's store was
-  lost, a retry may exit with status 1 instead of reporting the payment, but it does not pay again.
+  all. It rejects the key of a payment that was made without --all. A retry keeps the amount that you confirmed,
+  even if more funds have arrived. If the wallet's store was lost, a retry may exit with status 1 instead of
+  reporting the payment, but it does not pay again.
 
 JSON output:
   outcome           paid, unknown (it may still complete), or unpaid (a command with its key can still pay)
   idempotencyKey    the key with which to repeat the command
   alreadyPaid       whether an earlier command made the payment; fee and txHash are absent if its store was lost
-  earlierPaymentId  the key of the payment that --yes declined to repeat
+  earlierPaymentId  after a rejected repeat, the key with which this command would resume the earlier payment
 
 A failed payment prints only its outcome and key. An error before the wallet has synced prints no JSON, and
 says nothing about earlier commands with the same key.`;

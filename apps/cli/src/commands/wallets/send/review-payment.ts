@@ -27,8 +27,8 @@ export const NOT_SENT = "this command sent no new payment";
 export const RAISE_FEE = `allow the fee with --max-fee or retry later, with the same idempotency key; ${NOT_SENT}`;
 
 /**
- * Shows the cost of a payment outside a devnet, and asks for confirmation if a person can answer. On a devnet, it asks only
- * about a likely repeat. Returns the check that the payment must pass when it is stored.
+ * Shows the cost of a payment, and asks for confirmation if a person can answer. On a devnet, it shows only a cost with merges,
+ * and asks only about a likely repeat. Returns the check that the payment must pass when it is stored.
  *
  * @param found The repeats that the command has printed.
  * @throws UserError if the user declines.
@@ -43,7 +43,7 @@ export async function confirmPayment(
   const format = (value: bigint) => formatTokenAmount(value, order.tokenId, scope.network);
   const fees = fee * BigInt(merges + 1);
   const lines = tableLines([
-    ["Network", `${scope.network?.name} (chain id "${scope.chainId}")`],
+    ["Network", `${scope.network?.name ?? "local"} (chain id "${scope.chainId}")`],
     ["From", account.name],
     ["To", encodePrintable({ kind: "publicAddress", address: order.recipient.address })],
     ["Amount", format(amount)],
@@ -53,7 +53,7 @@ export async function confirmPayment(
     ],
     ["Total", format(amount + fees)],
   ]);
-  if (!scope.isDevnet) scope.terminal.err.write(`${lines.join("\n")}\n`);
+  if (!scope.isDevnet || merges > 0) scope.terminal.err.write(`${lines.join("\n")}\n`);
 
   const check = { isKeyless: order.isNewKey, period, approved: undefined, rejects: undefined };
   const approved = repeats.map(({ id }) => id);

@@ -5,17 +5,23 @@ import { PassThrough, Writable } from "node:stream";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { devnetAccount } from "@mobilecoin-ts/devnet/access";
 import { UserError } from "@mobilecoin-ts/operations";
-import { addLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
+import { addLinkTerms, createIdempotencyKey } from "@mobilecoin-ts/sdk/internal/values";
 import { MemoryLedger } from "@mobilecoin-ts/sdk/test-ledger";
 import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { runWords } from "../../../program.ts";
+import { canAsk } from "../../../wallet/confirmation.ts";
+import { resolveScope } from "../../../wallet/wallet-scope.ts";
+import { withWallet } from "../../../wallet/wallet-session.ts";
 import { removeWalletStores } from "../../../wallet/wallet-stores.ts";
+import { readRecipient } from "./recipient.ts";
+import { sendAmount } from "./send-amount.ts";
 
 const MOB = 10n ** 12n;
 const payer = devnetAccount(0).defaultSubaddress;
 const payee = AccountKey.random().defaultSubaddress;
 const KEY = ["--idempotency-key", "invoice 1"];
+const HIGH_FEE = ["--max-fee", "1"];
 const ONLY_RESUME_NOTE = expect.stringMatching(/^note: if this command is interrupted.*\n$/);
 
 let dataDir: string;
@@ -28,10 +34,13 @@ function newLedger(): MemoryLedger {
   return created;
 }
 
+let terminal: Record<"out" | "err", PassThrough>;
+
 async function run(...args: readonly string[]) {
-  const terminal = { out: new PassThrough({ encoding: "utf8" }), err: new PassThrough({ encoding: "utf8" }) };
+  const [out, err] = [new PassThrough({ encoding: "utf8" }), new PassThrough({ encoding: "utf8" })];
+  terminal = { out, err };
   await runWords(args, { terminal, running: { dataDir, ledger } });
-  return { out: String(terminal.out.read() ?? ""), err: String(terminal.err.read() ?? "") };
+  return { out: String(out.read() ?? ""), err: String(err.read() ?? "") };
 }
 
 const to = encodePrintable({ kind: "publicAddress", address: payee });
@@ -167,26 +176,48 @@ describe("mobilecoin send", () => {
     expect(ledger.proposed).toHaveLength(1);
   });
 
-  test("pays on every call without a key", async () => {
+  test("pays an equal amount without a key again only after ten minutes, and adds no output", async () => {
     await send("1");
-    expect((await send("1")).out).toMatch(
-      /^Paid 1 MOB, fee 0.0004 MOB: in block 3\.\nTransaction [0-9a-f]{64}\n$/,
-    );
+    await expect(send("1")).rejects.toThrow("already paid 1 MOB to this address recently, in block 2");
+    using _clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 600_000);
+    expect(await send("1")).toEqual({
+      out: expect.stringMatching(/^Paid 1 MOB, fee 0.0004 MOB: in block 3\.\nTransaction [0-9a-f]{64}\n$/),
+      err: ONLY_RESUME_NOTE,
+    });
     expect(ledger.proposed.map(({ prefix }) => prefix.outputs.length)).toEqual([2, 2]);
   });
 
-  test("warns of an equal recent payment to the address, and still pays", async () => {
+  test("with a key, warns of an equal recent payment to the address, and still pays", async () => {
     const other = encodePrintable({ kind: "publicAddress", address: AccountKey.random().defaultSubaddress });
     await run("send", "--from", "devnet-0", "--to", other, "--amount", "1");
     expect((await send("1", ...KEY)).err).toEqual(ONLY_RESUME_NOTE);
     expect((await send("2")).err).toEqual(ONLY_RESUME_NOTE);
-    const { out, err } = await send("1", "--yes", "--json");
+    await expect(send("1", "--yes", "--json")).rejects.toMatchObject({ exitCode: 1 });
+    expect(JSON.parse(terminal.out.read())).toEqual({ outcome: "unknown", earlierPaymentId: "invoice 1" });
+    expect(terminal.err.read()).toBeNull();
+
+    const { out, err } = await send("1", "--yes", "--json", "--idempotency-key", "invoice 2");
     expect(err).toMatch(/^warning: this account already paid 1 MOB .* in block 3;.*\nnote: if .*\n$/);
     expect(JSON.parse(out)).toMatchObject({ outcome: "paid", alreadyPaid: false });
     expect((await send("1", ...KEY)).err).toEqual(ONLY_RESUME_NOTE);
+  });
 
-    using _clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 600_000);
-    expect((await send("1")).err).toEqual(ONLY_RESUME_NOTE);
+  test.each([
+    ["without a key, rejects", [], 1],
+    ["with a key, ignores", KEY, 2],
+  ])("%s a payment of the request that another command makes after the review", async (_, flags, count) => {
+    let other: Promise<unknown> | undefined;
+    const err = new Writable({
+      write(_chunk, _encoding, done) {
+        other ??= sendFrom("devnet-0", invoice);
+        other.then(() => done(), done);
+      },
+    });
+    const words = ["send", "--from", "devnet-0", "--to", invoice, "--yes", ...flags];
+    const context = { terminal: { out: new PassThrough(), err }, running: { dataDir, ledger } };
+    const failure = await runWords(words, context).then(() => undefined, String);
+    expect(failure).toEqual(count === 1 ? expect.stringContaining("may repeat another one") : undefined);
+    expect((await ledger.networkState()).blockCount).toBe(2n + BigInt(count));
   });
 
   test("counts the ten minutes from the confirmation of a payment that was delayed", async () => {
@@ -196,7 +227,48 @@ describe("mobilecoin send", () => {
     // These entries fill the first page of the history.
     ledger.fund(payer, Array<bigint>(100).fill(MOB));
     using _clock = vi.spyOn(Date, "now").mockReturnValue(later);
-    expect((await send("1")).err).toMatch(/^warning: this account already paid 1 MOB/);
+    await expect(send("1")).rejects.toThrow("this account already paid 1 MOB");
+  });
+
+  test("does not wait for change before it rejects a repeat, and resubmits the payment whose change it needs", async () => {
+    const { fate } = ledger;
+    ledger.fate = "forgotten";
+    await send("6", "--no-wait");
+    ledger.fate = fate;
+    const proposals = ledger.proposed.length;
+    await expect(send("6", "--yes")).rejects.toThrow("an earlier payment of 6 MOB");
+    await expect(send("11", "--yes")).rejects.toMatchObject({ cause: { code: "InsufficientFunds" } });
+    expect(ledger.proposed).toHaveLength(proposals);
+    expect((await send("1", "--yes")).out).toMatch(/^Paid 1 MOB/);
+    expect((await balance()).out).toBe("2.9992 MOB\n");
+  });
+
+  test.each([
+    ["an amount", (...flags: string[]) => send("1", ...flags)],
+    ["--all", sweep],
+  ])("pays an unusual fee for %s only with --max-fee", async (_, pay) => {
+    ledger.minimumFees = new Map([[0n, MOB]]);
+    await expect(pay("--yes", "--json", ...KEY)).rejects.toMatchObject({
+      message: "the payment was not sent",
+      cause: {
+        message: "the fee is 1 MOB, which is more than ten times the usual fee, so it needs --max-fee",
+      },
+    });
+    expect(JSON.parse(terminal.out.read())).toEqual({ idempotencyKey: "invoice 1", outcome: "unpaid" });
+    await expect(pay("--yes", "--max-fee", "0.9")).rejects.toMatchObject({
+      cause: { message: "the fee is 1 MOB, but --max-fee is 0.9 MOB" },
+    });
+    expect(ledger.proposed).toEqual([]);
+    expect((await pay("--yes", ...KEY, ...HIGH_FEE)).out).toMatch(/^Paid \d MOB, fee 1 MOB/);
+  });
+
+  test("does not resume a pending transaction whose fee is above --max-fee", async () => {
+    const { minimumFees } = ledger;
+    ledger.minimumFees = new Map([[0n, MOB]]);
+    ledger.fate = "forgotten";
+    await send("1", ...KEY, ...HIGH_FEE, "--no-wait");
+    ledger.minimumFees = minimumFees;
+    await expect(send("1", ...KEY, "--max-fee", "0.5", "--no-wait")).rejects.toThrow("the fee is 1 MOB, but");
   });
 
   test("warns of every payment to the address whose outcome is unknown, except its own", async () => {
@@ -214,14 +286,20 @@ describe("mobilecoin send", () => {
   test("warns if a sweep equals a recent payment", async () => {
     await sweep();
     ledger.fund(payer, [10n * MOB]);
-    expect((await sweep()).err).toMatch(/^warning: this account already paid 9.9996 MOB/);
+    expect((await sweep(...KEY)).err).toMatch(/^warning: this account already paid 9.9996 MOB/);
+  });
+
+  test("rejects a sweep without a key whose amount equals a recent payment, before it prints its key", async () => {
+    await send("4.9996");
+    await expect(sweep("--yes")).rejects.toThrow("may repeat another one");
+    expect(terminal.err.read()).toBeNull();
   });
 
   test("warns of a repeated request with the total, but not of a retry", async () => {
     const pay = (...flags: readonly string[]) => run("send", "--from", "devnet-0", "--to", invoice, ...flags);
     ledger.fates.push("forgotten");
     expect((await pay(...KEY, "--no-wait")).err).not.toMatch("warning");
-    const second = await pay("--json");
+    const second = await pay("--json", "--idempotency-key", "invoice 2");
     expect(second.err).toMatch(/warning: earlier payments of 1 MOB for this request may still complete/);
     expect(JSON.parse(second.out)).toMatchObject({ outcome: "paid", alreadyPaid: false });
     // The second command may have exited before it resubmitted the first payment in the background.
@@ -232,29 +310,66 @@ describe("mobilecoin send", () => {
       out: expect.stringMatching(/^Already paid 1 MOB/),
       err: ONLY_RESUME_NOTE,
     });
-    expect(await pay()).toEqual({
+    expect(await pay("--idempotency-key", "invoice 3")).toEqual({
       out: expect.stringMatching(/^Paid 1 MOB/),
       err: expect.stringMatching(/^warning: .* already paid 2 MOB for this request; this command/),
     });
   });
 
-  test("a retry of a pending payment warns of an equal payment, but not of the request's total", async () => {
-    const pay = (...flags: readonly string[]) => run("send", "--from", "devnet-0", "--to", invoice, ...flags);
-    await pay();
+  test("a retry of a pending payment warns of the request's other payments", async () => {
+    await sendFrom("devnet-0", invoice);
     ledger.fate = "forgotten";
-    expect((await pay(...KEY, "--no-wait")).err).toMatch("for this request");
-    const { err } = await pay(...KEY, "--no-wait");
-    expect(err).toMatch(/^warning: this account already paid 1 MOB to this address recently/);
-    expect(err).not.toMatch("for this request");
+    for (const _attempt of ["first", "retry"]) {
+      const { err } = await sendFrom("devnet-0", invoice, ...KEY, "--no-wait");
+      expect(err).toMatch(/^warning: this account has already paid 1 MOB for this request;.*\nnote/);
+    }
   });
 
-  test("warns of an equal payment from another machine", async () => {
+  test("rejects an equal payment from another machine, and names no key", async () => {
     ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000));
     await send("1 MOB");
     removeWalletStores(dataDir);
-    expect((await send("1 MOB")).err).toMatch(
-      /^warning: this account already paid 1 MOB to this address recently/,
+    await expect(send("1 MOB", "--yes", "--json")).rejects.toThrow(
+      "already paid 1 MOB to this address recently",
     );
+    expect(JSON.parse(terminal.out.read())).toEqual({ outcome: "unknown" });
+  });
+
+  test("on a devnet's terminal, asks only about a likely repeat, and not with --yes or --json", async () => {
+    const createStream = () => Object.assign(new PassThrough(), { isTTY: true });
+    const tty = { out: createStream(), err: createStream(), input: createStream() };
+    const scope = await resolveScope({ terminal: tty, running: { dataDir, ledger } }, {});
+    const { running: _, ...alone } = scope;
+    expect([{}, { yes: true }, { json: true }].map((flags) => canAsk(alone, flags))).toEqual([
+      true,
+      false,
+      false,
+    ]);
+    expect(canAsk(scope, {})).toBe(false);
+
+    const sending = { interruptAdvice: "", resume: { advice: "" } };
+    const pay = (text: string, isNewKey: boolean, answer?: string) =>
+      withWallet(scope, { account: "devnet-0", sending }, async (session) => {
+        if (answer !== undefined) tty.input.write(answer);
+        const recipient = await readRecipient(text, scope.accounts, tty);
+        const order = {
+          recipient,
+          isNewKey,
+          tokenId: 0n,
+          maxFee: undefined,
+          suggestedFlags: "",
+          canAsk: true,
+        };
+        await sendAmount(scope, session, { ...order, idempotencyKey: createIdempotencyKey() }, MOB, {});
+      });
+    await pay(to, true);
+    await pay(to, false);
+    await pay(invoice, true);
+    expect(String(tty.err.read())).not.toContain("[y/N]");
+    await expect(pay(to, true, "n\n")).rejects.toThrow("not confirmed");
+    await expect(pay(invoice, false, "n\n")).rejects.toThrow("not confirmed");
+    await pay(to, true, "y\n");
+    expect((await balance()).out).toBe("5.9984 MOB\n");
   });
 
   test("accepts --token for a request only if it states neither an amount nor another token", async () => {
@@ -309,7 +424,11 @@ describe("mobilecoin send", () => {
     ledger.fates.push("forgotten");
     await sweep(...KEY, "--no-wait");
     ledger.minimumFees = new Map([[0n, MOB]]);
-    await expect(sweep()).rejects.toMatchObject({ advice: expect.stringMatching(/^wait until/) });
+    await expect(sweep()).rejects.toThrow("an earlier payment of 9.9996 MOB");
+    expect(terminal.err.read()).not.toContain("waiting");
+    await expect(sweep("--idempotency-key", "other")).rejects.toMatchObject({
+      advice: expect.stringMatching(/^wait until/),
+    });
     await expect(sweep(...KEY)).rejects.toMatchObject({
       advice: expect.stringMatching(/may still complete until it expires at block \d+/),
     });
@@ -322,7 +441,11 @@ describe("mobilecoin send", () => {
       return propose(tx);
     });
     expect((await sweep()).err).toMatch(/^note: if .*\nnote: 2 MOB remains in the account\n$/);
-    expect(await sweep()).toEqual({ out: expect.stringMatching(/^Paid 1.9996 MOB/), err: ONLY_RESUME_NOTE });
+    using _clock = vi.spyOn(Date, "now").mockReturnValue(Date.now() + 600_000);
+    expect(await sweep()).toEqual({
+      out: expect.stringMatching(/^Paid 1.9996 MOB/),
+      err: ONLY_RESUME_NOTE,
+    });
   });
 
   describe("repeats a sweep after a fee rise", () => {
@@ -346,7 +469,7 @@ describe("mobilecoin send", () => {
 
     test("with a conflicting transaction if new funds cover the fee", async () => {
       ledger.fund(payer, [20n * MOB]);
-      expect((await sweep(...KEY)).out).toMatch(/^Paid 9.9996 MOB, fee 1 MOB/);
+      expect((await sweep(...KEY, ...HIGH_FEE)).out).toMatch(/^Paid 9.9996 MOB, fee 1 MOB/);
       expect((await balance()).out).toBe("19.0004 MOB\n");
       ledger.minimumFees = new Map();
       expect(ledger.refusalOf(ledger.proposed[0]!)).toMatch(/^Contains/);
@@ -367,8 +490,8 @@ describe("mobilecoin send", () => {
       await expect(sweep(...KEY)).rejects.toMatchObject({
         advice: expect.stringMatching(/mobilecoin cancel --from devnet-0 .*--idempotency-key 'invoice 1'$/),
       });
-      await run("cancel", "--from", "devnet-0", ...KEY);
-      expect((await sweep()).out).toMatch(/^Paid 8 MOB/);
+      await run("cancel", "--from", "devnet-0", ...KEY, ...HIGH_FEE);
+      expect((await sweep(...HIGH_FEE)).out).toMatch(/^Paid 8 MOB/);
       ledger.fund(payer, [20n * MOB]);
       await expect(sweep(...KEY)).rejects.toThrow("was cancelled");
     });
@@ -397,18 +520,36 @@ describe("mobilecoin send", () => {
 
   test("notes that a sweep keeps the amount of its key", async () => {
     ledger.fate = "forgotten";
-    await send("1", ...KEY, "--no-wait");
-    expect((await sweep(...KEY, "--no-wait")).err).toContain("sends 1 MOB, not the whole balance of 10 MOB");
+    await sweep(...KEY, "--no-wait");
+    ledger.fund(payer, [MOB]);
+    expect((await sweep(...KEY, "--no-wait")).err).toContain(
+      "sends 9.9996 MOB, not the whole balance of 11 MOB",
+    );
   });
 
-  test("suggests a merge in the payment's token", async () => {
+  test.each(["appended", "forgotten"] as const)(
+    "--all rejects the key of a payment that was %s",
+    async (fate) => {
+      ledger.fate = fate;
+      await send("1", ...KEY, "--no-wait");
+      await expect(sweep(...KEY)).rejects.toMatchObject({
+        exitCode: 1,
+        cause: { code: "IdempotencyKeyReused" },
+      });
+      expect(terminal.err.read()).toBeNull();
+    },
+  );
+
+  test("merges outputs in the payment's token, and shows their fees", async () => {
+    ledger.fund(payee, Array<bigint>(200).fill(1n));
     ledger.fund(payer, Array<bigint>(19).fill(1_000_000n), 1n);
     ledger.minimumFees = new Map([
       [0n, MOB],
       [1n, 2560n],
     ]);
-    await expect(send("18", "--token", "1")).rejects.toMatchObject({
-      advice: expect.stringMatching(/--amount "[\d.]+ eUSD" --token 1$/),
+    expect(await send("18", "--token", "1", "--max-fee", "0.00256")).toEqual({
+      out: expect.stringMatching(/^Paid 18 eUSD/),
+      err: expect.stringMatching(/Fee +0.00512 eUSD \(2 transactions, because outputs are merged first\)/),
     });
   });
 
