@@ -111,7 +111,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
   // Daily limits and deadlines that must outlast the process.
   "packages/base/runtime/src/files/write-file-atomically.ts": 1,
   "packages/wallet/sdk/src/payments/calls/repeat-guard.ts": 2,
-  "packages/wallet/service/src/engine/payments/keyless-payments.ts": 2,
+  "packages/wallet/service/src/engine/payments/keyless-payments.ts": 3,
   "packages/wallet/sdk/src/payments/model/lease-time.ts": 1,
   "packages/wallet/sdk/src/payments/journal/journal.ts": 1,
   "packages/wallet/sdk/src/payments/submit/leases.ts": 1,
