@@ -132,8 +132,8 @@ describe.skipIf(chromiumPath === undefined)("the web wallet's checks before a pa
 
     // After ten minutes, only an interrupted payment would still cause a warning.
     await wallet.go("/");
-    for (const context of [page, ...page.workers()])
-      await context.evaluate("{ const { now } = Date; Date.now = () => now() + 660_000; }");
+    for (const worker of page.workers())
+      await worker.evaluate("{ const { now } = Date; Date.now = () => now() + 660_000; }");
     await wallet.review(shop.address, "12.5");
     expect(await page.getByText("If you continue").count()).toBe(0);
   });
@@ -145,7 +145,7 @@ describe.skipIf(chromiumPath === undefined)("the web wallet's checks before a pa
     await wallet.getTestFunds();
     const setFee = (minimumFee: bigint) =>
       commandDevnet(apps.dataDir, { command: "change-rules", rules: { minimumFee } });
-    await setFee(2n * MOB);
+    await setFee(MOB / 2n);
     try {
       // The change has restarted the nodes.
       await page.reload();
@@ -153,11 +153,11 @@ describe.skipIf(chromiumPath === undefined)("the web wallet's checks before a pa
       await wallet.enterPayment(createShop().address, "1");
       await button("Continue").click();
       await button("Allow this fee").waitFor();
-      expect(await page.locator("dl").last().textContent()).toMatch(/Network fee2\sMOBUsual fee0\.0004\sMOB/);
+      expect(await page.locator("dl").last().textContent()).toMatch(/Network fee0\.5\sMOBUsual fee0\.0004\sMOB/);
       expect(await hold.count()).toBe(0);
       await button("Allow this fee").click();
       await (await wallet.waitForReview())();
-      await wallet.home("the payment and its fee", ({ balances }) => balances.MOB === "97");
+      await wallet.home("the payment and its fee", ({ balances }) => balances.MOB === "98.5");
     } finally {
       await setFee(400_000_000n);
     }

@@ -39,7 +39,8 @@ afterEach(async () => {
 });
 
 const listReasons = (review: SpendReview) => review.repeats.map(({ reason }) => reason);
-const expectReceived = (value: bigint) => expect.poll(async () => (await shop.balance()).total).toBe(value);
+const expectReceived = (value: bigint) =>
+  expect.poll(async () => (await shop.balance()).total.value).toBe(value);
 
 test("of two tabs that confirm one request at once, one returns to its review, and can then pay deliberately", async () => {
   const { code } = shop.paymentRequest({ amount: MOB });
