@@ -1,7 +1,7 @@
 import { setImmediate } from "node:timers/promises";
 import { UserError } from "@mobilecoin-ts/operations";
 import { readOutcome, SdkError } from "@mobilecoin-ts/sdk";
-import { isRepeatedPayment, type RepeatCheck, readStoredOutcome } from "@mobilecoin-ts/sdk/internal/values";
+import { isRepeatedPayment, readStoredOutcome } from "@mobilecoin-ts/sdk/internal/values";
 import type { WalletOptions } from "../../../options/wallet-options.ts";
 import { Progress } from "../../../terminal/progress.ts";
 import type { Terminal } from "../../../terminal/terminal.ts";
@@ -15,13 +15,16 @@ import { describeResult, type RowResult } from "./result-file.ts";
 import type { TokenTotal } from "./review-payout.ts";
 import { describeRenamed, explainConflict, RESTORE_ROWS } from "./row-conflicts.ts";
 import { rejectProblems } from "./row-problems.ts";
-import { REPEAT_ADVICE } from "./row-repeats.ts";
+import { REPEAT_ADVICE, type RowRepeats } from "./row-repeats.ts";
 import type { RunPayments } from "./run-payments.ts";
 
 export const RESUME = "repeat the command with the same run name, which pays no row twice";
 
 /** The interval at which a row that is not confirmed yet is reported, in milliseconds. */
 const REMINDER_MS = 30_000;
+
+/** The number of rows whose checks for repeats share a period. */
+const ROWS_PER_PERIOD = 100;
 
 /** A payout that the user has confirmed. */
 interface Payout {
@@ -31,7 +34,8 @@ interface Payout {
   readonly totals: readonly TokenTotal[];
   readonly results: Map<PlannedRow, RowResult>;
   readonly options: WalletOptions & { readonly from: string };
-  readonly createCheck: (row: PlannedRow) => RepeatCheck | undefined;
+  /** The checks for repeats, or undefined with `--allow-repeats`. */
+  readonly repeats: RowRepeats | undefined;
 }
 
 /**
@@ -52,6 +56,8 @@ export async function payRows(payout: Payout): Promise<void> {
   for (const [index, [row, before]] of remaining.entries()) {
     await setImmediate();
     session.signal.throwIfAborted();
+    if (index > 0 && index % ROWS_PER_PERIOD === 0)
+      await payout.repeats?.restartPeriod(remaining.slice(index).map(([one]) => one));
     const step = `row ${row.number} (${index + 1} of ${remaining.length})`;
     progress.show(`paying ${step}`);
     using _reminder = setInterval(
@@ -89,17 +95,20 @@ export async function payRows(payout: Payout): Promise<void> {
 
 /** Pays a row and waits for its block. It retries for as long as it loses to another machine's payments of the run. */
 async function payRow(
-  { session: { wallet, network, signal }, terminal, payments, totals, createCheck }: Payout,
+  { session: { wallet, network, signal }, terminal, payments, totals, repeats }: Payout,
   row: PlannedRow,
 ) {
   const { to, amount } = row;
   const maxFee = totals.find(({ tokenId }) => tokenId === amount.tokenId)?.feePerRow ?? 0n;
   const waiting = { signal, onRetry: retryReporter(terminal, amount.tokenId, network) };
-  const repeats = createCheck(row);
+  const check = repeats?.createCheck(row);
   for (;;) {
     const { paidCount } = payments;
     try {
-      const payment = await wallet.pay({ to, amount }, { ...row.options, maxFee, repeats, ...waiting });
+      const payment = await wallet.pay(
+        { to, amount },
+        { ...row.options, maxFee, repeats: check, ...waiting },
+      );
       await payment.confirmed(waiting);
       return payment;
     } catch (error) {

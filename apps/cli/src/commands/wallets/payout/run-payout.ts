@@ -87,10 +87,18 @@ export async function runPayout(
     );
     writeOutput(output, formatResults(provisional), rule);
     await session.approve();
-    const createCheck = (row: PlannedRow) =>
-      options.allowRepeats ? undefined : repeats.createCheck(row, asks);
+    if (asks) repeats.approve();
+    const checks = options.allowRepeats ? undefined : repeats;
     try {
-      await payRows({ session, terminal, payments: plan.payments, totals, results, options, createCheck });
+      await payRows({
+        session,
+        terminal,
+        payments: plan.payments,
+        totals,
+        results,
+        options,
+        repeats: checks,
+      });
     } finally {
       markUncertain(plan, results);
       report();
