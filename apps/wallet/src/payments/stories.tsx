@@ -14,6 +14,7 @@ import {
 } from "../session/testing/sample-session.ts";
 import { AccountPage } from "../settings/accounts/account-page.tsx";
 import { PreparePayment } from "../settings/signing/prepare-payment.tsx";
+import { sampleRepeat } from "../spend/testing/sample-repeat.ts";
 import { Outbox } from "./outbox.tsx";
 
 const key = new Uint8Array(32);
@@ -140,6 +141,11 @@ const prepareAgain = () =>
 export const stories = {
   "payments/sending": page(prepared, { isRunning: true }),
   "payments/not-sent": page(prepared, { error: new SdkError("NodeUnavailable", "offline") }),
+  "payments/not-sent-repeat": () =>
+    inSession(<StatusPage id="payment-1" />, {
+      view: { payments: new Map([["payment-1", paymentOf(prepared)]]) },
+      internals: { findRepeats: async () => ({ repeats: [sampleRepeat], period: { since: 0 } }) },
+    }),
   "payments/reloaded": reloaded("sample"),
   "payments/reloaded-other-store": reloaded("lost"),
   "payments/ready": page({ ...prepared, outcome: "unknown" }),

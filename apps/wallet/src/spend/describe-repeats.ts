@@ -2,9 +2,7 @@ import { REPEAT_MS, type Repeat, readLinkTerms } from "@mobilecoin-ts/sdk/intern
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { date, list } from "@mobilecoin-ts/ui/format";
 import type { Payee } from "../recipients/payee.ts";
-import { messages as spendMessages } from "./messages.ts";
-
-const messages = spendMessages.repeats;
+import { messages } from "./messages.ts";
 
 export interface NamedRepeat extends Repeat {
   /** The name of the repeat's account, unless that is the paying account. */
@@ -50,6 +48,7 @@ function describeRequest(
   repeats: readonly NamedRepeat[],
   { to, formatAmount, areAmountsHidden }: WordingOptions,
 ): RepeatNotice {
+  const text = messages.repeats;
   const sums = new Map<bigint, bigint>();
   for (const { value, tokenId } of repeats.flatMap(({ amount }) => amount ?? []))
     sums.set(tokenId, (sums.get(tokenId) ?? 0n) + value);
@@ -67,14 +66,14 @@ function describeRequest(
 
   const sentences: string[] = [];
   const sent = Array.from(sums, ([tokenId, value]) => formatAmount({ value, tokenId }));
-  if (sent.length > 0 && !areAmountsHidden) sentences.push(messages.sentInTotal(sent.join(" + ")));
-  if (repeats.some(({ amount }) => amount === undefined)) sentences.push(messages.sentInBatch);
-  if (others.size > 0) sentences.push(messages.includesAccounts(list([...others])));
-  if (paidAt !== undefined) sentences.push(messages.lastPaidOn(date(paidAt)));
-  if (isPaidInFull) sentences.push(messages.paidInFullAdvice);
-  else sentences.push(total === undefined ? messages.alreadyPaidAdvice : messages.invoiceAdvice);
+  if (sent.length > 0 && !areAmountsHidden) sentences.push(text.sentInTotal(sent.join(" + ")));
+  if (repeats.some(({ amount }) => amount === undefined)) sentences.push(text.sentInBatch);
+  if (others.size > 0) sentences.push(text.includesAccounts(list([...others])));
+  if (paidAt !== undefined) sentences.push(text.lastPaidOn(date(paidAt)));
+  if (isPaidInFull) sentences.push(text.paidInFullAdvice);
+  else sentences.push(total === undefined ? text.alreadyPaidAdvice : text.invoiceAdvice);
 
-  const title = isPaidInFull ? messages.paidInFull : messages.alreadyPaid;
+  const title = isPaidInFull ? text.paidInFull : text.alreadyPaid;
   return { kind: "request", title, text: sentences.join(" ") };
 }
 
@@ -84,19 +83,20 @@ function describeLatest(
   repeats: readonly NamedRepeat[],
   { to, formatAmount, now }: WordingOptions,
 ): RepeatNotice | undefined {
+  const text = messages.repeats;
   const latest = repeats.at(-1);
   if (latest === undefined) return undefined;
   const { amount, otherAccount, paidAt, paymentId } = latest;
   const isOlder = paidAt !== undefined && now - paidAt > REPEAT_MS;
 
   const sentences: string[] = [];
-  const describe = kind === "paid" ? messages.justPaidText : messages.earlierPaymentText;
-  sentences.push(amount === undefined ? messages.alreadyPaidAdvice : describe(formatAmount(amount)));
-  if (isOlder) sentences.push(messages.lastPaidOn(date(paidAt)));
-  if (otherAccount !== undefined) sentences.push(messages.fromAccount(otherAccount));
-  if (repeats.length > 1) sentences.push(messages.morePayments(repeats.length - 1));
+  const describe = kind === "paid" ? text.justPaidText : text.earlierPaymentText;
+  sentences.push(amount === undefined ? text.alreadyPaidAdvice : describe(formatAmount(amount)));
+  if (isOlder) sentences.push(text.lastPaidOn(date(paidAt)));
+  if (otherAccount !== undefined) sentences.push(text.fromAccount(otherAccount));
+  if (repeats.length > 1) sentences.push(text.morePayments(repeats.length - 1));
 
-  const paidTitle = isOlder ? messages.alreadyPaidAddress : messages.justPaid;
-  const title = kind === "paid" ? paidTitle : messages.earlierPayment;
-  return { kind, title: to === "gift" ? messages.earlierGift : title, text: sentences.join(" "), paymentId };
+  const paidTitle = isOlder ? text.alreadyPaidAddress : text.justPaid;
+  const title = kind === "paid" ? paidTitle : text.earlierPayment;
+  return { kind, title: to === "gift" ? text.earlierGift : title, text: sentences.join(" "), paymentId };
 }

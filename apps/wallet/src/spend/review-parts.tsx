@@ -78,10 +78,7 @@ function UnusualFee({ fee, onAllow }: { readonly fee: Amount; readonly onAllow: 
   const token = tokenOf(useSession().network, fee.tokenId);
   const text = messages.unusualFee;
   return (
-    <div class="stack stack-close" ref={reveal}>
-      <Notice tone="warning" title={text.title} action={<Button onClick={onAllow}>{text.allow}</Button>}>
-        {text.advice}
-      </Notice>
+    <div class="stack" ref={reveal}>
       <Facts
         facts={[
           {
@@ -95,6 +92,9 @@ function UnusualFee({ fee, onAllow }: { readonly fee: Amount; readonly onAllow: 
           { name: text.usual, value: <Money value={estimateFee(fee.tokenId)} token={token} /> },
         ]}
       />
+      <Notice tone="warning" title={text.title} action={<Button onClick={onAllow}>{text.allow}</Button>}>
+        {text.advice}
+      </Notice>
     </div>
   );
 }

@@ -9,6 +9,7 @@ import {
   sampleSession,
   sampleView,
 } from "../../session/testing/sample-session.ts";
+import { sampleRepeat } from "../../spend/testing/sample-repeat.ts";
 import { GiftWelcomeView } from "../../start/gift-welcome.tsx";
 import type { GiftRecord } from "../../vault/records/gift-records.ts";
 import { openReview } from "../testing/open-review.tsx";
@@ -75,6 +76,14 @@ export const stories = {
       inSession(<NewGiftPage list={{ funding: () => ({ id: "gift", send: async () => funding }) }} />, {
         wallet: { quote: () => new Promise(nothing) },
       }),
+    ),
+  "gifts/new-review-repeat-and-fee": () =>
+    openReview(
+      inSession(<NewGiftPage list={{ funding: () => ({ id: "gift", send: async () => funding }) }} />, {
+        wallet: { quote: async () => ({ tokenId: 0n, amount: 1n, fee: 10n ** 11n, merges: 0, total: 1n }) },
+        internals: { findRepeats: async () => ({ repeats: [sampleRepeat], period: { since: 0 } }) },
+      }),
+      "12.5",
     ),
   "gifts/funding": () =>
     inSession(<FundingPage list={{ numberOf: async () => undefined }} id={funding.id} />, {
