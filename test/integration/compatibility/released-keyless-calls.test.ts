@@ -39,7 +39,7 @@ describeReleases(
         const error = await call(wallet, {}).catch((thrown: unknown) => thrown);
         if (!(error instanceof SdkError && error.is("RepeatedPayment")))
           throw new Error("expected the error RepeatedPayment", { cause: error });
-        await call(wallet, { idempotencyKey: error.data.earlierPaymentId });
+        await call(wallet, { idempotencyKey: error.data.earlierPaymentId ?? "" });
         const { blockCount } = await network.networkState();
         expect([blockCount, wallet.rebuilt]).toEqual([BigInt(blocks.length), []]);
       },

@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { SdkError } from "../../error.ts";
 import { mainnet } from "../../network/mainnet.ts";
 import { SimulatedPhone } from "../../react-native/testing/simulated-phone.ts";
@@ -12,7 +12,9 @@ import type { OpenWallet } from "../../wallet/opened-wallet.ts";
 import { openWallet as openInWorker } from "../../worker/open-wallet.ts";
 import { serveWallets } from "../../worker/serve-wallets.ts";
 import { readOutcome } from "../model/outcome.ts";
-import { REPEAT_MS } from "../model/repeats.ts";
+import { createIdempotencyKey } from "../model/random-key.ts";
+import { INTERRUPTED_MS, REPEAT_MS } from "../model/repeats.ts";
+import type { Payee } from "../payee.ts";
 
 const phrase = generateMnemonic();
 const alice = AccountKey.fromMnemonic(phrase);
@@ -52,8 +54,9 @@ async function readEarlierId(call: Promise<unknown>): Promise<string> {
   if (!(error instanceof SdkError && error.is("RepeatedPayment"))) throw new Error(`not rejected: ${error}`);
   expect([error.retryable, error.data.idempotencyKey]).toEqual([false, undefined]);
   expect(readOutcome(error)).toEqual({ outcome: "unknown", idempotencyKey: undefined });
-  expect(error.message).toContain(error.data.earlierPaymentId);
-  return error.data.earlierPaymentId;
+  const { earlierPaymentId = "none" } = error.data;
+  expect(error.message).toContain(`"${earlierPaymentId}"`);
+  return earlierPaymentId;
 }
 
 const CALLS: [string, (wallet: OpenWallet, options: object) => Promise<unknown>][] = [
@@ -100,11 +103,11 @@ test("a payment rejects its repeats while it is open and for ten minutes, but a 
   // The block has no timestamp, and the payment was created more than ten minutes before it.
   ledger.fate = "appended";
   await payment.confirmed({ ...QUICKLY, resubmitInterval: 1 });
-  await wallet.pay(order, { ...QUICKLY, idempotencyKey: "second order" });
   vi.setSystemTime(Date.now() + REPEAT_MS - 1);
   for (const caller of [wallet, other]) expect(await readEarlierId(caller.pay(order))).toBe(payment.id);
   vi.setSystemTime(Date.now() + 1);
   await wallet.pay(order, QUICKLY);
+  await wallet.pay(order, { ...QUICKLY, idempotencyKey: "second order" });
   expect(listTransactions(ledger)).toHaveLength(3);
 });
 
@@ -275,39 +278,176 @@ test("a React Native wallet pays once across the crashes of its engine", async (
   expect(listTransactions(ledger)).toHaveLength(1);
 });
 
-test("a repeat that the user has approved is paid, and rejects later ones", async () => {
+/** Returns the options of a client that has created the key, and whose user has approved these repeats. */
+function approving(...approved: string[]) {
+  return { ...QUICKLY, idempotencyKey: createIdempotencyKey(), repeats: { isKeyless: true, approved } };
+}
+
+/** Makes a payment whose call is aborted, and returns its id once it is no longer recent. */
+async function interrupt(wallet: OpenWallet): Promise<string> {
+  await expect(wallet.pay(order, abortingAfterProposal())).rejects.toThrow();
+  await wallet.sync();
+  leaveRecentPast();
+  return readEarlierId(wallet.pay(order));
+}
+
+test("an approval covers only the payments that it names", async () => {
   await using first = await open();
   await using second = await open();
-  await first.pay(order, QUICKLY);
-  const approved = await second.pay(order, {
-    ...QUICKLY,
-    idempotencyKey: "generated",
-    keyless: { isApproved: true },
-  });
-  expect(await readEarlierId(first.pay(order))).toBe(approved.id);
-});
-
-test("a call that fails without paying leaves the earlier payments listed", async () => {
-  await using first = await open();
   const payment = await first.pay(order, QUICKLY);
-  await payment.confirmed(QUICKLY);
-  const approved = { idempotencyKey: "generated", keyless: { isApproved: true }, maxFee: 1n };
-  await expect(first.pay(order, approved)).rejects.toMatchObject({ code: "FeeTooHigh" });
-  await using second = await open();
-  expect(await readEarlierId(second.pay(order))).toBe(payment.id);
+  expect(await readEarlierId(second.pay(order, approving()))).toBe(payment.id);
+  const approved = await second.pay(order, approving(payment.id));
+  expect(await readEarlierId(first.pay(order, approving(payment.id)))).toBe(approved.id);
 });
 
-test("a paid payment whose later call failed keeps rejecting, even after approved repeats", async () => {
+test("an interruption ends with an approved repeat that is sent", async () => {
+  await using wallet = await open();
+  const id = await interrupt(wallet);
+  await expect(wallet.pay(order, { ...approving(id), maxFee: 1n })).rejects.toMatchObject({
+    code: "FeeTooHigh",
+  });
+  await expect(wallet.pay(order)).rejects.toMatchObject({
+    data: { reason: "interrupted", earlierPaymentId: id },
+  });
+  await (await wallet.pay(order, approving(id))).confirmed(QUICKLY);
+  leaveRecentPast();
+  await using other = await open();
+  await other.pay(order, QUICKLY);
+});
+
+test("an interruption ends seven days after its payment has landed, but an undecided payment never does", async () => {
+  ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000));
+  await using first = await open();
+  ledger.fate = "forgotten";
+  await expect(first.pay(order, abortingAfterProposal())).rejects.toThrow();
+  await first.close();
+  vi.setSystemTime(Date.now() + INTERRUPTED_MS);
+  await using second = await open();
+  const id = await readEarlierId(second.pay(order));
+  await second.close();
+
+  ledger.fate = "appended";
+  await ledger.propose(ledger.proposed[0]!);
+  vi.setSystemTime(Date.now() + INTERRUPTED_MS - 1_000);
+  await using third = await open();
+  expect(await readEarlierId(third.pay(order))).toBe(id);
+  vi.setSystemTime(Date.now() + 1_000);
+  await third.pay(order, QUICKLY);
+});
+
+test("a mark that cannot be stored blocks calls without a key until it is stored", async () => {
   await using wallet = await open();
   const payment = await wallet.pay(order, QUICKLY);
   await payment.confirmed(QUICKLY);
-  await expect(wallet.pay({ ...order, amount: 1n }, { idempotencyKey: payment.id })).rejects.toThrow();
-  for (const idempotencyKey of ["second", "third"]) {
-    const approved = await wallet.pay(order, { ...QUICKLY, idempotencyKey, keyless: { isApproved: true } });
-    await approved.confirmed(QUICKLY);
-  }
   leaveRecentPast();
+  const update = vi.spyOn(store, "update").mockRejectedValue(new Error("the store is unavailable"));
+  await expect(payment.confirmed({ signal: AbortSignal.abort() })).rejects.toThrow();
+  await expect(wallet.pay(order)).rejects.toThrow("the store is unavailable");
+  update.mockRestore();
   expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
+});
+
+test.each(CALLS)("a retry of %s is rejected as a repeat if it fails for another reason", async (_, call) => {
+  await using wallet = await open();
+  await call(wallet, abortingAfterProposal()).catch(() => {});
+  const outage = new SdkError("NodeUnavailable", "offline");
+  for (const method of ["networkState", "blocks"] as const) vi.spyOn(ledger, method).mockRejectedValue(outage);
+  await readEarlierId(call(wallet, QUICKLY));
+});
+
+test("a repeat is rejected before it is signed", async () => {
+  await using wallet = await open();
+  await wallet.pay(order, QUICKLY);
+  const authorize = vi.fn();
+  await readEarlierId(wallet.pay(order, { authorize }));
+  await readEarlierId(wallet.prepare(order, { ...approving(), authorize }));
+  expect(authorize).not.toHaveBeenCalled();
+});
+
+test("of two wallet objects that would both wait for change, one pays", async () => {
+  await using first = await open();
+  await using second = await open();
+  ledger.fate = "forgotten";
+  const holder = await first.pay({ to: shop, amount: 16n * MOB }, QUICKLY);
+  const calls = [first, second].map((wallet) => wallet.pay(order, QUICKLY));
+  const named = await Promise.any(calls.map(readEarlierId));
+  ledger.fate = "appended";
+  await holder.confirmed({ ...QUICKLY, resubmitInterval: 1 });
+  expect((await Promise.any(calls)).id).toBe(named);
+  expect((await first.payments()).payments).toHaveLength(2);
+});
+
+test("a payment that waits for change is equal only to one for the same request", async () => {
+  await using wallet = await open();
+  ledger.fate = "forgotten";
+  await wallet.pay({ to: shop, amount: 16n * MOB }, QUICKLY);
+  const wait = async (payee: Payee, options = {}) => {
+    const count = wallet.openPayments.length;
+    wallet.pay(payee, options).catch(() => {});
+    await vi.waitUntil(() => wallet.openPayments.length > count);
+  };
+  for (const paymentRequestId of [7n, 8n]) await wait({ ...order, paymentRequestId });
+  // The store does not have this payment's request id.
+  const keyed = { to: shop, amount: 2n * MOB, paymentRequestId: 9n };
+  await wait(keyed, { idempotencyKey: "keyed" });
+  expect(await readEarlierId(wallet.pay(keyed))).toBe("keyed");
+});
+
+describe("a rebuild", () => {
+  /** Sends a payment that no node includes, and returns a function that makes it lose its input to another device. */
+  async function sendStuck(wallet: OpenWallet, options: object) {
+    ledger.fate = "forgotten";
+    const payment = await wallet.pay(order, { ...options, resubmitInterval: 600_000 });
+    ledger.fate = "appended";
+    const overtake = async (payee: Payee) => {
+      await using device = await walletOf(alice, ledger);
+      await device.pay(payee, { ...QUICKLY, idempotencyKey: "other device" });
+      await payment.confirmed(QUICKLY).catch(() => {});
+      return (await wallet.payment(payment.id))?.outcome;
+    };
+    return { id: payment.id, overtake };
+  }
+  const unrelated = { to: AccountKey.random().defaultSubaddress, amount: MOB };
+
+  test.each([
+    ["without a key", () => QUICKLY, "unpaid"],
+    ["after a review", () => approving(), "unpaid"],
+    ["with a key", () => ({ ...QUICKLY, idempotencyKey: "order" }), "paid"],
+  ])("%s, if an equal payment has taken its input", async (_, createOptions, outcome) => {
+    await using wallet = await open();
+    const { overtake } = await sendStuck(wallet, createOptions());
+    expect(await overtake(order)).toBe(outcome);
+  });
+
+  test("is not stopped by an undecided payment of another amount", async () => {
+    await using wallet = await open();
+    const { overtake } = await sendStuck(wallet, approving());
+    ledger.fates.push("forgotten");
+    await wallet.pay({ ...order, amount: 2n * MOB }, { resubmitInterval: 600_000 });
+    expect(await overtake(unrelated)).toBe("paid");
+  });
+
+  test.each([
+    [true, "paid"],
+    [false, "unpaid"],
+  ])(
+    "after a later equal payment whose user has approved the repeat (%s) is %s",
+    async (isApproved, outcome) => {
+      await using wallet = await open();
+      const { id, overtake } = await sendStuck(wallet, approving());
+      await wallet.pay(order, isApproved ? approving(id) : { ...QUICKLY, idempotencyKey: "later" });
+      expect(await overtake(unrelated)).toBe(outcome);
+    },
+  );
+
+  test("is not checked while an earlier transaction can land", async () => {
+    await using wallet = await open();
+    const options = approving();
+    await sendStuck(wallet, options);
+    await wallet.pay(order, { ...QUICKLY, idempotencyKey: "later" });
+    await (await wallet.pay(order, { ...options, fee: MOB })).confirmed(QUICKLY);
+    expect(listTransactions(ledger)).toHaveLength(2);
+  });
 });
 
 test("a running call that has stored its transaction rejects a retry without waiting for the node", async () => {
@@ -326,9 +466,9 @@ test("a running call that has stored its transaction rejects a retry without wai
 
 test("a keyless call that its layer repeats is not rejected by a later payment", async () => {
   await using first = await open();
-  const options = { ...QUICKLY, idempotencyKey: "generated", keyless: {} };
+  const options = { ...QUICKLY, idempotencyKey: "generated", repeats: { isKeyless: true } };
   await (await first.pay(order, options)).confirmed(QUICKLY);
-  await first.pay(order, { ...options, idempotencyKey: "later", keyless: { isApproved: true } });
+  await first.pay(order, approving("generated"));
   await using second = await open();
   expect((await second.pay(order, options)).id).toBe("generated");
   expect(listTransactions(ledger)).toHaveLength(2);

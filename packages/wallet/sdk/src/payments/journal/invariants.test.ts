@@ -125,7 +125,7 @@ test("no event fails an assertion, even for a stored record that today's transit
     fc.record({ type: some("adopted", "signed"), attempt: anyAttempt, isSent: flag, unsignedId: id }),
     fc.record({ type: some("submitted", "joined"), sender, attemptId: fc.option(id, { nil: undefined }) }),
     fc.record({ type: just("withdrawn"), sender, result: some(undefined, "TxFeeError"), rejectedId: id }),
-    fc.record({ type: some("exported", "discarded", "superseded", "cancelRequested"), isFinal: flag }),
+    fc.record({ type: some("exported", "discarded", "fenced", "cancelRequested"), isFinal: flag }),
     fc.record({ type: just("redirected"), from: anyTerms, to: anyTerms }),
     fc.record({ type: just("observed"), terms: anyTerms, verdict, canRebuild: flag }),
   );

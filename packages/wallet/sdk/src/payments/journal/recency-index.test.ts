@@ -153,11 +153,16 @@ test.each([
   expect(await list()).toEqual(["decided", "late", ...expected, "newest"]);
 });
 
+/** Starts a scan that fails at its first payment. */
+async function interruptScan(): Promise<void> {
+  beforePaymentRead = () => Promise.reject(new Error("stopped"));
+  await expect(new Journal(account, records).listRecent(RECENCY, [])).rejects.toThrow("stopped");
+  beforePaymentRead = undefined;
+}
+
 test("does not trust an index whose scan was interrupted", async () => {
   const expected = await writeMixture(release10);
-  const stop = new AbortController();
-  beforePaymentRead = async () => stop.abort(new Error("stopped"));
-  await expect(new Journal(account, records).listRecent(RECENCY, [], stop.signal)).rejects.toThrow("stopped");
+  await interruptScan();
   expect(await list()).toEqual(expected);
   expect([await list(), paymentReads]).toEqual([expected, MIXTURE_READS]);
 });
@@ -233,8 +238,7 @@ test("a scan does not complete an index that was dropped and started again", asy
     if (id !== "new") return;
     beforePaymentRead = undefined;
     await write("decided", UNDECIDED, 1n, release10);
-    const aborted = AbortSignal.abort(new Error("stopped"));
-    await expect(new Journal(account, records).listRecent(RECENCY, [], aborted)).rejects.toThrow("stopped");
+    await interruptScan();
   };
   await list();
   expect(await list()).toEqual(["decided", ...expected]);
