@@ -341,7 +341,7 @@ test("a mark that cannot be stored blocks calls without a key until it is stored
   await payment.confirmed(QUICKLY);
   leaveRecentPast();
   const update = vi.spyOn(store, "update").mockRejectedValue(new Error("the store is unavailable"));
-  await expect(payment.confirmed({ signal: AbortSignal.abort() })).rejects.toThrow();
+  await expect(wallet.pay({ ...order, amount: 1n }, { idempotencyKey: payment.id })).rejects.toThrow();
   await expect(wallet.pay(order)).rejects.toThrow("the store is unavailable");
   update.mockRestore();
   expect(await readEarlierId(wallet.pay(order))).toBe(payment.id);
@@ -351,7 +351,8 @@ test.each(CALLS)("a retry of %s is rejected as a repeat if it fails for another 
   await using wallet = await open();
   await call(wallet, abortingAfterProposal()).catch(() => {});
   const outage = new SdkError("NodeUnavailable", "offline");
-  for (const method of ["networkState", "blocks"] as const) vi.spyOn(ledger, method).mockRejectedValue(outage);
+  for (const method of ["networkState", "blocks"] as const)
+    vi.spyOn(ledger, method).mockRejectedValue(outage);
   await readEarlierId(call(wallet, QUICKLY));
 });
 
@@ -446,7 +447,7 @@ describe("a rebuild", () => {
     await sendStuck(wallet, options);
     await wallet.pay(order, { ...QUICKLY, idempotencyKey: "later" });
     await (await wallet.pay(order, { ...options, fee: MOB })).confirmed(QUICKLY);
-    expect(listTransactions(ledger)).toHaveLength(2);
+    expect(await wallet.payment(options.idempotencyKey)).toMatchObject({ outcome: "paid", fee: MOB });
   });
 });
 
