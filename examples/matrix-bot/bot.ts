@@ -190,6 +190,7 @@ export class Bot {
     if (review.fee.value > FEE_LIMIT)
       throw new Error(`expected a fee of at most ${formatMob(FEE_LIMIT)}, got ${formatAmount(review.fee)}`);
     if (!review.isPaid) console.log(`Paying withdrawal ${id}`);
-    await review.confirm();
+    // Each key is a separate withdrawal, even if a retry follows an equal one.
+    await review.confirm({ allowRepeat: true });
   }
 }

@@ -171,7 +171,7 @@ test.each(["alice", "bob"])(
 
     messenger.messages.splice(-2, 1);
     const restarted = await restart(alice, "alice");
-    expect((await reviewRequest(restarted)).warning).toMatchObject({ data: { advice: "otherWallet" } });
+    expect((await reviewRequest(restarted)).warning).toMatchObject({ data: { reason: "replaced" } });
   },
 );
 
@@ -179,7 +179,7 @@ test("a review warns of an equal payment from another device", async () => {
   const [phone] = [await messenger.join("alice"), await messenger.join("bob"), await messenger.join("carol")];
   await phone.pay("bob", "1 MOB");
   const { review } = await (await messenger.open("alice", { kind: "worker", history: "paged" })).read();
-  expect((await review(ORDER)).warning).toMatchObject({ data: { advice: "mayRepeat" } });
+  expect((await review(ORDER)).warning).toMatchObject({ code: "RepeatedPayment" });
   for (const change of [{ to: "carol" }, { amount: "2 MOB" }])
     expect((await review({ ...ORDER, ...change })).warning).toBeUndefined();
 });
@@ -243,7 +243,7 @@ describe("after the payer replaces the wallet, a request", () => {
     expect(messenger.list("request")[0]!.fields.toAddress).toBeUndefined();
     for (const device of [alice, bob]) expect(await device.listStatuses()).toEqual(["open"]);
     messenger.ledger.fund(alice.wallet.address, [10n * MOB]);
-    expect((await reviewRequest(alice)).warning).toMatchObject({ data: { advice: "otherWallet" } });
+    expect((await reviewRequest(alice)).warning).toMatchObject({ data: { reason: "replaced" } });
   });
 
   test("that was paid without a message cannot be paid again, even through a copy", async () => {

@@ -93,7 +93,7 @@ describe("after the payer replaces the wallet, a repeated key", () => {
     const { messenger, alice, repeat } = await request();
     await repeat();
     const [bubble] = (await alice.chat.read("other", messenger.messages.slice(-2))).bubbles;
-    expect((await bubble!.actions.review!()).warning).toMatchObject({ data: { advice: "otherWallet" } });
+    expect((await bubble!.actions.review!()).warning).toMatchObject({ data: { reason: "replaced" } });
   });
 });
 

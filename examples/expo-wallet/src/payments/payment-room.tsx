@@ -44,8 +44,8 @@ export function PaymentRoom(props: {
   }
 
   function confirm(review: PaymentReview) {
-    // The bubble shows the progress. If the payment is refused before it starts, there is only this error.
-    review.confirm().catch(setFailure);
+    // The review has shown any warning, and the bubble shows the progress. A refused payment has only this error.
+    review.confirm({ allowRepeat: true }).catch(setFailure);
     close();
   }
 

@@ -174,7 +174,7 @@ export class Tab {
     this.#confirming.add(confirmation);
     world.log(this.name, `confirms ${value} to ${to} in ${room}`);
     try {
-      await confirm();
+      await confirm({ allowRepeat: true });
     } finally {
       this.#confirming.delete(confirmation);
       confirmation.endedAt = record.tick();
