@@ -257,6 +257,26 @@ test("confirm refuses if the payee has chosen another wallet, even with a slower
   ]);
 });
 
+test("an unusual fee needs `maxFee`, for a payment, a request and a retry", async () => {
+  const [alice, bob] = [await messenger.join("alice"), await messenger.join("bob")];
+  const order = { to: "bob", amount: "1 MOB" };
+  const failing = await (await alice.read()).review(order);
+  await (await bob.read()).request({ to: "alice", amount: "2 MOB" });
+  messenger.ledger.minimumFees = new Map([[0n, 11n * FEE]]);
+  await expect(failing.confirm()).rejects.toMatchObject({ code: "FeeTooHigh" });
+
+  const room = await alice.read();
+  const reviews = [
+    (limit = {}) => room.review({ ...order, amount: "3 MOB", ...limit }),
+    ...room.bubbles.flatMap(({ actions }) => actions.review ?? []),
+  ];
+  expect(reviews).toHaveLength(3);
+  for (const review of reviews) {
+    await expect(review()).rejects.toMatchObject({ code: "FeeTooHigh" });
+    expect(await (await review({ maxFee: 11n * FEE })).confirm()).toMatchObject({ fee: 11n * FEE });
+  }
+});
+
 test("a review warns about an equal payment, and rejects mistakes", async () => {
   const [alice] = [await messenger.join("alice"), await messenger.join("bob")];
   await alice.pay("bob", "1 MOB");
@@ -267,7 +287,7 @@ test("a review warns about an equal payment, and rejects mistakes", async () => 
   const review = (...args: unknown[]): Promise<unknown> => Reflect.apply(room.review, undefined, args);
   await expect(review({ ...order, idempotency_key: "gift" })).rejects.toThrow("field `idempotency_key`");
   await expect(review(order, { idempotencyKey: "gift" })).rejects.toThrow("extra argument");
-  await expect(review({ ...order, maxFee: 1n })).rejects.toThrow("field `maxFee`");
+  await expect(review({ ...order, fee: 1n })).rejects.toThrow("field `fee`");
   await expect(review({ to: "bob", amount: 5n, tokenId: 1n })).rejects.toThrow("field `tokenId`");
   await expect(review({ ...order, to: "carol" })).rejects.toThrow("no address");
   await expect(review({ ...order, to: "alice" })).rejects.toThrow("another user's id");

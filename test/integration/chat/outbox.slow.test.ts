@@ -141,8 +141,8 @@ test("a cancelled payment of a request declines it, even if that message is dela
 test("a cancellation with a stray field stops the payment, and sends nothing", async () => {
   await payInVain(alice);
   const [pending] = await alice.listBubbles();
-  await expect(Reflect.apply(pending!.actions.cancel!, undefined, [{ maxFee: 1n }])).rejects.toThrow(
-    "cancel()",
+  await expect(Reflect.apply(pending!.actions.cancel!, undefined, [{ fee: 1n }])).rejects.toThrow(
+    "field `fee`",
   );
   expect(alice.wallet.openPayments.filter(({ cancels }) => cancels !== undefined)).toEqual([]);
   expect((await alice.wallet.payments()).payments).toMatchObject([{ isCancelRequested: true }]);

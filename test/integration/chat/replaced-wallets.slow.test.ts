@@ -38,7 +38,8 @@ describe("an address that was replaced in another room", () => {
     const reviews = [await room.review(ORDER), await reviewRequest(first)];
     const replacement = await writeAddress("bob");
     await first.chat.read("direct", [replacement]);
-    for (const review of reviews) await expect(review.confirm()).rejects.toMatchObject(REPLACED);
+    for (const review of reviews)
+      await expect(review.confirm({ allowRepeat: true })).rejects.toMatchObject(REPLACED);
     expect(await first.read()).toBe(room);
 
     const alice = await restart(first, "alice");

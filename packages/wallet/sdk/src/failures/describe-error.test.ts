@@ -7,6 +7,7 @@ import { SdkError, type SdkErrorCode } from "../error.ts";
 import { parseAmount } from "../parse-amount.ts";
 import { insufficientFunds, keyCancelled, keyReused, paymentStopped } from "../payments/model/errors.ts";
 import { readOutcome, withOutcome } from "../payments/model/outcome.ts";
+import { repeatedPayment } from "../payments/model/repeats.ts";
 import { reportLag } from "../payments/plan/shortfall.ts";
 import { ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
 import { describeError } from "./describe-error.ts";
@@ -92,10 +93,11 @@ test.each(["reverted", "otherLedger"])("a changed chain is not reported as damag
   expect(sentence).not.toMatch(/damaged|restore|recovery phrase/i);
 });
 
-test("a replaced payment points to the history, and does not claim which payment came first", () => {
-  const sentence = describeError(markUnpaid(create("InvalidPayment", { reason: "replaced" })));
-  expect(sentence).toMatch(/history.*send a new payment/);
-  expect(sentence).not.toMatch(/later|earlier|newer/);
+test("a repeat points to the history, although its outcome is unknown", () => {
+  for (const reason of ["equal", "interrupted", "request", "similar"] as const)
+    expect(describeError(repeatedPayment(reason, undefined))).toMatch(
+      /Check your history before you pay again/,
+    );
 });
 
 test.each(["FogUnavailable", "NodeUnavailable", "ServiceUnavailable"] as const)(

@@ -23,8 +23,12 @@ export function isInPeriod(
 export class RepeatBlocks {
   readonly #source: AccountSource;
   readonly #readOutputs: () => AsyncIterable<UnverifiedTxOut>;
-  /** All requests share one read of the history until the account's outputs change. */
-  #index: { readonly revision: number; readonly blocks: Promise<PaymentIndex> } | undefined;
+  /**
+   * The blocks of the payments by their request id or, if they name no request, by their payee's address hash. A payment
+   * that is dropped from the history may stay listed, which only costs a read.
+   */
+  readonly #index = new Map<bigint | string, Set<BlockIndex>>();
+  #indexing: Promise<void> | undefined;
 
   constructor(source: AccountSource, readOutputs: () => AsyncIterable<UnverifiedTxOut>) {
     this.#source = source;
@@ -58,37 +62,33 @@ export class RepeatBlocks {
   /** Returns the blocks whose memos name an order's request, at any time. */
   async listForRequest({ terms, paymentRequestId, isInvoice }: RepeatOrder): Promise<readonly BlockIndex[]> {
     if (!paymentRequestId) return [];
-    const index = await this.#loadIndex();
+    this.#indexing ??= this.#startIndex();
+    await this.#indexing;
     const names = [paymentRequestId, ...(isInvoice ? terms.recipients.map(hashAddress) : [])];
-    return names.flatMap((name) => index.get(name) ?? []);
+    return names.flatMap((name) => [...(this.#index.get(name) ?? [])]);
   }
 
-  #loadIndex(): Promise<PaymentIndex> {
-    const { revision } = this.#source.outputs;
-    if (this.#index?.revision === revision) return this.#index.blocks;
-    const blocks = indexPayments(this.#readOutputs()).catch((error: unknown) => {
-      this.#index = undefined;
-      throw error;
+  /** Reads the whole history once, and then follows the new outputs. */
+  async #startIndex(): Promise<void> {
+    const unwatch = this.#source.outputs.watch(({ state, output }) => {
+      if (state !== "unclaimed") this.#addToIndex(output);
     });
-    this.#index = { revision, blocks };
-    return blocks;
+    try {
+      // The watcher's replay omits the spent outputs of a paged history.
+      for await (const output of this.#readOutputs()) this.#addToIndex(output);
+    } catch (error) {
+      unwatch();
+      this.#indexing = undefined;
+      throw error;
+    }
   }
-}
 
-/** The blocks of the payments by their request id or, if they name no request, by their payee's address hash. */
-type PaymentIndex = ReadonlyMap<bigint | string, readonly BlockIndex[]>;
-
-async function indexPayments(outputs: AsyncIterable<UnverifiedTxOut>): Promise<PaymentIndex> {
-  const index = new Map<bigint | string, BlockIndex[]>();
-  for await (const output of outputs) {
+  #addToIndex(output: UnverifiedTxOut): void {
     const stated = readStatedPayment(output);
-    if (stated === undefined) continue;
+    if (stated === undefined) return;
     const name = stated.requestId || stated.name;
-    const blocks = index.get(name) ?? [];
-    blocks.push(output.blockIndex);
-    index.set(name, blocks);
+    this.#index.set(name, (this.#index.get(name) ?? new Set()).add(output.blockIndex));
   }
-  return index;
 }
 
 export function toMilliseconds(time: bigint | undefined): number | undefined {

@@ -83,11 +83,11 @@ export class RepeatFinder {
       firstBlock,
     };
 
-    const byName = new Map<string, EarlierPayment[]>();
-    for (const payment of await this.#readEarlier(queries, period, blockCount))
-      for (const { name } of payment.payees) byName.set(name, [...(byName.get(name) ?? []), payment]);
+    const earlier = [...(await this.#readEarlier(queries, period, blockCount))];
+    const legs = earlier.flatMap((payment) => payment.payees.map(({ name }) => ({ name, payment })));
+    const byName = Map.groupBy(legs, ({ name }) => name);
     return queries.map((query) =>
-      [...new Set(query.names.flatMap((name) => byName.get(name) ?? []))]
+      [...new Set(query.names.flatMap((name) => byName.get(name)?.map(({ payment }) => payment) ?? []))]
         .flatMap((payment) => compare(query, payment, period, retried) ?? [])
         .sort((a, b) => Number(a.blockIndex ?? Number.MAX_VALUE) - Number(b.blockIndex ?? Number.MAX_VALUE)),
     );

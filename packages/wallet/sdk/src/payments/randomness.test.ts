@@ -40,7 +40,7 @@ test("payments and gifts have fresh hints and signatures, even if their keys are
   using audit = new RandomnessAudit();
   await (await wallet.pay({ to, amount: MOB }, { idempotencyKey: "order 1" })).confirmed(QUICKLY);
   await wallet.gifts.create(MOB, QUICKLY);
-  await wallet.pay({ to, amount: MOB });
+  await wallet.pay({ to, amount: MOB + 1n });
   const txs = listTransactions(ledger);
   expect(txs).toHaveLength(3);
   for (const { prefix, signature } of txs) claimParts(audit, signature.ringSignatures, prefix.outputs);

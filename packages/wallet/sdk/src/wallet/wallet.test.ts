@@ -130,7 +130,7 @@ describe("wallet", () => {
     const images = [...first.keyImages, ...second.keyImages].map((keyImage) => keyImage.join());
     expect(new Set(images).size).toBe(2);
     await expect(wallet.pay(toBob(100n * MOB))).rejects.toMatchObject({ code: "InsufficientFunds" });
-    await expect(wallet.pay(toBob(MOB))).resolves.toBeDefined();
+    await expect(wallet.pay(toBob(MOB + 1n))).resolves.toBeDefined();
   });
 
   test("does not reuse an input while its payment is pending, but does after it expires", async () => {

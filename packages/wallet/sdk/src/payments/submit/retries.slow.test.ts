@@ -137,7 +137,7 @@ test("a rejection is reported, and its inputs are released, although another pro
   });
   await vi.waitFor(() => expect(propose).toHaveBeenCalledOnce(), 60_000);
   await using other = await walletOf(shop, ledger, store);
-  const unrelated = other.pay(invoice, QUICKLY);
+  const unrelated = other.pay(invoice, { ...QUICKLY, idempotencyKey: "unrelated" });
   await vi.waitFor(() => expect(ledger.proposed).not.toEqual([]), 60_000);
   gate.resolve();
   await rejection;
