@@ -56,8 +56,8 @@ const PERMITTED: Readonly<Record<string, number>> = {
   "packages/wallet/client/src/chat/device-rules.ts": 1,
   "packages/wallet/client/src/chat/message-clock.ts": 2,
   "packages/wallet/client/src/chat/review.ts": 1,
-  "packages/wallet/sdk/src/flow/review.ts": 1,
-  "packages/wallet/sdk/src/history/read-possible-repeats.ts": 2,
+  "packages/wallet/sdk/src/history/repeat-finder.ts": 1,
+  "packages/wallet/sdk/src/wallet/wallet-internals.ts": 1,
   "packages/wallet/service/src/engine/deposits/deposit-times.ts": 1,
   "packages/wallet/service/src/engine/deposits/polled-heights.ts": 1,
   "packages/wallet/service/src/engine/payments/account-payments.ts": 1,
@@ -110,6 +110,7 @@ const PERMITTED: Readonly<Record<string, number>> = {
 
   // Daily limits and deadlines that must outlast the process.
   "packages/base/runtime/src/files/write-file-atomically.ts": 1,
+  "packages/wallet/sdk/src/payments/calls/call-marks.ts": 1,
   "packages/wallet/sdk/src/payments/calls/repeat-guard.ts": 2,
   "packages/wallet/service/src/engine/payments/keyless-payments.ts": 3,
   "packages/wallet/sdk/src/payments/model/lease-time.ts": 1,

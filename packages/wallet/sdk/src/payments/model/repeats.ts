@@ -5,7 +5,6 @@
  */
 import type { Amount, BlockIndex } from "@mobilecoin-ts/transaction";
 import { SdkError, type SdkErrorData } from "../../error.ts";
-import type { Payee } from "../payee.ts";
 
 /** The time during which an equal payment may be an accidental repeat, in milliseconds. */
 export const REPEAT_MS = 10 * 60_000;
@@ -45,9 +44,6 @@ export interface RepeatPeriod {
   /** Whether every payment whose time is unknown counts. */
   readonly includesUndated?: boolean | undefined;
 }
-
-/** @internal The new payment or gift whose repeats `WalletInternals.findRepeats` lists. */
-export type RepeatSubject = Payee | { readonly gift: Amount; readonly note: string };
 
 /** @internal The options of `WalletInternals.findRepeats`. */
 export interface RepeatQuery {

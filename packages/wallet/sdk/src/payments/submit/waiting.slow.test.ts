@@ -241,12 +241,12 @@ test("a wait ends if all of its calls abort together", async () => {
 test("a payment without a key reports no failure if a retry by its id has sent it", async () => {
   await using other = await open();
   const authorize = async (): Promise<void> => {
-    await other.pay(invoice, { idempotencyKey: id });
+    await other.pay({ ...invoice, amount: 2n * MOB }, { idempotencyKey: id });
     throw new Error("the signer is busy");
   };
-  const { id, result } = await startWaiting({ authorize });
+  const { id, result } = await startWaiting({ authorize }, 2n * MOB);
   await releaseChange();
-  expect(await result).toMatchObject({ id, amount: MOB });
+  expect(await result).toMatchObject({ id, amount: 2n * MOB });
   expect(countTransactions()).toBe(2);
 });
 
