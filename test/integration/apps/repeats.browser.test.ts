@@ -153,7 +153,9 @@ describe.skipIf(chromiumPath === undefined)("the web wallet's checks before a pa
       await wallet.enterPayment(createShop().address, "1");
       await button("Continue").click();
       await button("Allow this fee").waitFor();
-      expect(await page.locator("dl").last().textContent()).toMatch(/Network fee0\.5\sMOBUsual fee0\.0004\sMOB/);
+      expect(await page.locator("dl").last().textContent()).toMatch(
+        /Network fee0\.5\sMOBUsual fee0\.0004\sMOB/,
+      );
       expect(await hold.count()).toBe(0);
       await button("Allow this fee").click();
       await (await wallet.waitForReview())();
