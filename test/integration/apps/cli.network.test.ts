@@ -92,7 +92,10 @@ describe("mobilecoin", () => {
     const { address } = JSON.parse(
       (await mobilecoinHere(["account", "address", "devnet-3", "--json", ...dataDir("small")])).out,
     );
-    for (const to of [address, `mob:///b58/${address}`]) {
+    for (const [to, amount] of [
+      [address, "0.4"],
+      [`mob:///b58/${address}`, "0.6"],
+    ] as const) {
       const paid = await mobilecoinHere([
         "send",
         "--from",
@@ -100,7 +103,7 @@ describe("mobilecoin", () => {
         "--to",
         to,
         "--amount",
-        "0.5",
+        amount,
         ...dataDir("small"),
       ]);
       expect(paid).toMatchObject({ status: 0 });

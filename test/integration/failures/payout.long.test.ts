@@ -94,7 +94,8 @@ test("a run that was paid without Fog does not continue over Fog", async () => {
   writeFileSync(phrase, `${"abandon ".repeat(11)}about`);
   await run("account", "import", "plain", "--file", phrase, "--no-fog");
   await run("account", "import", "fogged", "--file", phrase);
-  for (const to of ["plain", "fogged"]) await run("send", "--from", "devnet-0", "--to", to, "--amount", "2");
+  for (const to of ["plain", "fogged"])
+    await run("send", "--from", "devnet-0", "--to", to, "--amount", "2", "--idempotency-key", to);
   const file = join(directory, "mixed.csv");
   const recipient = AccountKey.random();
   const first = await countOutputs();
