@@ -23,6 +23,12 @@ const PHONE_STEPS: readonly Step[] = ["payFromPhone", "payEqual", "payUnselected
 const NODE_ATTESTATION = /attest\.AttestedApi\/Auth$/;
 const RING_QUERY = /FogMerkleProofAPI\/GetOutputs$/;
 
+/**
+ * The notice that appears if a stalled payment to the same recipient is stored during a confirmation. The user wants both
+ * payments, and confirms again.
+ */
+const REJECTION = withText("[role=alert]", spendMessages.repeats.notSent);
+
 /** The devnet's minimum fee, in picoMOB. */
 const FEE = 400_000_000n;
 
@@ -391,10 +397,12 @@ export class Walker {
       await confirm();
       await sleep(this.#random.below(MAX_DELAY_MS));
     }
+    if (interruption?.endsWith("After") && (await tab.wallet.screen.has(REJECTION))) await confirm();
     if (interruption !== undefined) await this.#interrupt(tab, intent, interruption);
     if (interruption === undefined || interruption === "offlineBefore") {
       const status = { css: "[data-status]:not([data-status=sending])" };
       const shown = await tab.wallet.screen.first({ status, error: byRole("alert") });
+      if (await tab.wallet.screen.has(REJECTION)) return this.#finish(tab, intent, confirm, undefined);
       // An error in a sheet blocks the rest of the page until the user leaves it.
       if (shown === "error" && (await tab.wallet.screen.has({ css: "dialog[open] button" })))
         await tab.wallet.go("/");

@@ -38,8 +38,10 @@ export function RepeatWarning({ repeats, state, to, requestAction }: RepeatWarni
   );
   const wasRejected = isRejected(state);
   if (state?.is === "sending" || (notices.length === 0 && !wasRejected)) return null;
+  // Confirming approves these repeats, so each change brings them into view.
+  const shown = `${wasRejected} ${repeats.map(({ id }) => id)}`;
   return (
-    <div class="stack stack-close" key={wasRejected && state} ref={wasRejected ? reveal : null}>
+    <div class="stack stack-close" key={shown} ref={state?.is === "ready" ? reveal : null}>
       {wasRejected && <Notice tone="failed" title={messages.repeats.notSent} />}
       {notices.map(({ kind, title, text, paymentId }) => {
         const link = paymentId && (
