@@ -85,3 +85,22 @@ test("restarting the period never hides a payment that a remaining row repeats",
   await repeats.restartPeriod([ann]);
   expect(repeats.createCheck(ann).period?.firstBlock).toBe(wallet.blockCount);
 });
+
+test("another device's payment without a date is a repeat, unless it belongs to the run", async () => {
+  await using device = await openWallet({ account, network: ledger });
+  const { idempotencyKey, paymentIntentId } = createRow(4);
+  await (
+    await device.pay({ to: ann.to, amount: MOB }, { idempotencyKey, memos: { paymentIntentId } })
+  ).confirmed();
+  await (await device.pay({ to: ben.to, amount: MOB })).confirmed();
+  await wallet.sync();
+  expect((await RowRepeats.find(wallet, keys, [ann, ben])).rejected).toEqual([ben]);
+});
+
+test("a pending row does not stop an equal row of its run, but a pending payment outside it does", async () => {
+  const repeats = await RowRepeats.find(wallet, keys, [ann]);
+  ledger.fate = "forgotten";
+  await payRow(repeats, { ...createRow(4), to: ann.to });
+  expect((await payRow(repeats, ann)).outcome).toBe("unknown");
+  expect((await RowRepeats.find(wallet, new PayoutKeys(account, "april"), [ann])).rejected).toEqual([ann]);
+});
