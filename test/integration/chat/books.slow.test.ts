@@ -172,7 +172,7 @@ test("the user's own transfers are never credited to a member", async () => {
 
   const heir = await messenger.join("heir", { seed: "former" });
   expect(describe(await bot.read())).toEqual(["disputed: bot, heir"]);
-  await heir.pay("bot", "1 MOB");
+  await heir.pay("bot", "2 MOB");
   expect(describe(await bot.read())).toEqual(["heir", "disputed: bot, heir"]);
 });
 

@@ -52,7 +52,7 @@ describe("an address that was replaced in another room", () => {
     messenger.post("bob", await bob.chat.addressMessage());
     await alice.chat.read("direct", [replacement]);
     await alice.pay("bob", "3 MOB");
-    await (await reviewRequest(alice)).confirm();
+    await (await reviewRequest(alice)).confirm({ allowRepeat: true });
     expect((await bob.read()).received).toHaveLength(3);
   });
 

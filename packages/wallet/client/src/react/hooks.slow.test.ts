@@ -273,7 +273,7 @@ test("unfinished payments are listed newest first, with or without a review, unt
   const direct = await wallet.pay({ ...invoice, amount: "2 MOB" });
   const review = await wallet.review(invoice);
   const outage = goOffline();
-  await expect(review.confirm()).rejects.toThrow();
+  await expect(review.confirm({ allowRepeat: true })).rejects.toThrow();
   outage.mockRestore();
   const latest = await wallet.pay({ ...invoice, amount: "0.5 MOB" });
   await poll(() => history.now.unfinished).toEqual([latest.id, review.id, direct.id]);
@@ -583,7 +583,7 @@ test("a view's cancel with a stray field stops the payment, and sends nothing", 
   await wallet.transaction(id);
   const { actions } = (await mountView(wallet, id)).now!;
   await expect(Reflect.apply(actions.cancel!, undefined, [{ reason: "refund" }])).rejects.toThrow(
-    /cancel\(\).*is stopped/,
+    /cancel\(options\).*is stopped/,
   );
   expect(await wallet.payment(id)).toMatchObject({ isCancelRequested: true, outcome: "unknown" });
   expect(ledger.proposed).toEqual([]);
@@ -603,8 +603,8 @@ test("reviews and actions report misplaced arguments, and start no payment", asy
   const view = await mountView(wallet, review.id);
   void Reflect.apply(review.confirm, undefined, [{ idempotencyKey: "order-1" }]);
   await poll(() => view.now?.error?.message).toContain("confirm(options)");
-  await expect(Reflect.apply(view.now!.actions.review!, undefined, [{ maxFee: 1n }])).rejects.toThrow(
-    "review()",
+  await expect(Reflect.apply(view.now!.actions.review!, undefined, [{ fee: 1n }])).rejects.toThrow(
+    "review(options)",
   );
   expect([(await reviewAgain(view)).id, ledger.proposed]).toEqual([review.id, []]);
 });
@@ -648,7 +648,7 @@ test("a review without a key does not repeat another tab's payment, however ofte
 
   const view = await mountView(second, early.id);
   await expect(early.confirm()).rejects.toMatchObject({ code: "RepeatedPayment" });
-  await poll(() => view.now).toMatchObject({ status: "unknown", error: { code: "RepeatedPayment" } });
+  await poll(() => view.now).toMatchObject({ status: "unpaid", error: { code: "RepeatedPayment" } });
   for (let tap = 0; tap < 2; tap++) {
     for (const review of [await reviewAgain(view), await second.review(invoice)])
       await expect(review.confirm()).rejects.toBe(review.warning);
