@@ -87,7 +87,7 @@ describe.skipIf(chromiumPath === undefined)("several accounts and tabs in the we
     const other = createInvoice();
     await first.send(other.address, "2");
     await first.go(other.route);
-    await expectText(firstPage, /You sent 2 MOB directly to the address.* open the checkout page/);
+    await expectText(firstPage, /You sent 2 MOB in total.* open the checkout page/);
 
     await first.enterPayment(other.address, "1");
     await visitor.setOffline(true);
