@@ -1,5 +1,5 @@
 /** Runs every reason for a repeat against every client. */
-import { AccountKey, readPrintable } from "@mobilecoin-ts/account";
+import { AccountKey, encodePrintable, readPrintable } from "@mobilecoin-ts/account";
 import { describe, expect, test } from "vitest";
 import { type Client, createCliClient, createSdkClient, type Tab, webWallet } from "./clients.ts";
 import { MOB, type Order, World } from "./world.ts";
@@ -50,7 +50,14 @@ interface Situation {
 }
 
 const pay: Situation["prepare"] = (_world, tab, order) => tab.pay(order, "earlier");
-const payPart: Situation["prepare"] = (_world, tab, order) => tab.pay({ ...order, amount: MOB }, "earlier");
+
+/** Pays 1 MOB. `send` pays only a request's whole amount, so this uses a copy of the request that asks for that part. */
+const payPart: Situation["prepare"] = (_world, tab, order) => {
+  const code = readPrintable(order.to);
+  const isRequest = code.kind === "paymentRequest";
+  const to = isRequest ? encodePrintable({ ...code, request: { ...code.request, value: MOB } }) : order.to;
+  return tab.pay({ to, amount: MOB }, "earlier");
+};
 
 function stuck(prepare: Situation["prepare"]): Situation["prepare"] {
   return (world, tab, order) => {
@@ -63,7 +70,7 @@ function stuck(prepare: Situation["prepare"]): Situation["prepare"] {
 const interrupt: Situation["prepare"] = async ({ ledger }, tab, order) => {
   ledger.fates.push("rejected");
   await expect(tab.pay(order)).rejects.toThrow();
-  for (const tx of ledger.proposed) await ledger.propose(tx);
+  for (const tx of ledger.proposed.slice(-1)) await ledger.propose(tx);
 };
 
 const payBatchElsewhere: Situation["prepare"] = (world, _tab, { to }) =>

@@ -26,7 +26,6 @@ const payee = AccountKey.random().defaultSubaddress;
 
 let directory: string;
 let request: TxSignRequest;
-let expensive: string;
 let outputs: readonly TxOutSummaryUnblindingData[];
 const path = (name: string) => join(directory, `${name}.json`);
 const saveRequest = (disclosure: OutputDisclosure) =>
@@ -40,8 +39,6 @@ beforeAll(async () => {
   network.fund(account.defaultSubaddress, [10n * MOB]);
   await using wallet = await openWallet({ account, network });
   const payment = await wallet.prepareUnsigned({ to: payee, amount: 9n * MOB });
-  network.fund(account.defaultSubaddress, [10n * MOB]);
-  expensive = await (await wallet.prepareUnsigned({ to: payee, amount: MOB }, { fee: MOB })).signingRequest();
   request = txSignRequestFile.parse(await payment.signingRequest());
   outputs = request.disclosure.kind === "secrets" ? [] : request.disclosure.outputs;
 });
@@ -76,14 +73,6 @@ describe("mobilecoin signer sign-tx", () => {
     expect(txSignResponseFile.parse(readFileSync(path("signed"), "utf8")).tx.prefix).toEqual(
       request.txPrefix,
     );
-  });
-
-  test("signs an unusual fee only with --max-fee", async () => {
-    writeFileSync(path("request"), expensive);
-    await expect(signTx("y\n", "--yes")).rejects.toThrow("needs --max-fee");
-    await expect(signTx(undefined, "--max-fee", "0.9")).rejects.toThrow("--max-fee is 0.9 MOB");
-    expect(existsSync(path("signed"))).toBe(false);
-    expect((await signTx(undefined, "--max-fee", "1")).err).toMatch(/Fee +1 MOB/);
   });
 
   test("signs with an encrypted secrets file", async () => {

@@ -4,7 +4,6 @@ import type { CommandContext } from "../../../context/command-context.ts";
 import { deviceEmulatorOption } from "../../../options/device-options.ts";
 import { IgnoredOption } from "../../../options/ignored-option.ts";
 import { allowOptionsBeforeSubcommand } from "../../../options/option-guards.ts";
-import { maxFeeOption } from "../../../options/payment-options.ts";
 import { addOverwriteOption, examples } from "../../../options/shared-options.ts";
 import { passphraseFileOption } from "../../../options/wallet-options.ts";
 import { printLine } from "../../../terminal/terminal.ts";
@@ -108,7 +107,6 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       "--as-request",
       "write a whole submit_transaction request, which the desktop wallet imports, even if the input is only part of a response",
     )
-    .addOption(maxFeeOption())
     .option("-y, --yes", "sign without asking for confirmation (the default if no terminal is attached)")
     .option(
       "--subaddress <indices>",

@@ -3,7 +3,6 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { decodeText } from "@mobilecoin-ts/documents";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { UserError } from "@mobilecoin-ts/operations";
-import { parseTokenAmount } from "@mobilecoin-ts/sdk";
 import { GIFT_WARNINGS } from "@mobilecoin-ts/sdk/internal";
 import {
   accountInfoFile,
@@ -21,7 +20,6 @@ import { confirmSigning } from "../../../context/confirm-signing.ts";
 import { requireFreeOutput, writeOutput } from "../../../files/output-file.ts";
 import { accountInfoOf } from "../../../ledger-device/open-device.ts";
 import type { DeviceOptions } from "../../../options/device-options.ts";
-import { requireAllowedFee } from "../../../wallet/fee-limit.ts";
 import { describeSignRequest } from "./describe-sign-request.ts";
 import { deviceKeyHolder, type KeyHolder, localKeyHolder } from "./key-holder.ts";
 import { parseSecrets, requireJson } from "./secrets-file.ts";
@@ -54,7 +52,6 @@ export interface SyncTxosOptions extends SignerRequestOptions {
 }
 
 export interface SignTxOptions extends SignerRequestOptions {
-  readonly maxFee?: string;
   readonly asRequest?: boolean;
   readonly yes?: boolean;
   readonly subaddress?: readonly bigint[];
@@ -159,7 +156,7 @@ function rejectIfSibling(accountId: Uint8Array, secrets: SignerSecrets, options:
 /**
  * Prints where the money goes, asks for confirmation on a terminal, and writes the signed transaction.
  *
- * @throws UserError if the request cannot be verified, its fee is not allowed, or the user declines
+ * @throws UserError if the request cannot be verified or the user declines
  */
 export async function writeSignedTransaction(context: CommandContext, options: SignTxOptions): Promise<void> {
   const write = resultWriter(
@@ -174,11 +171,6 @@ export async function writeSignedTransaction(context: CommandContext, options: S
   const outputs = verified(options.input, () =>
     reviewSignRequest(keys.viewKeys, request, options.subaddress),
   );
-  const { fee, feeTokenId: tokenId } = request.txPrefix;
-  const maxFee = options.maxFee === undefined ? undefined : parseTokenAmount(options.maxFee, tokenId);
-  const advice =
-    "nothing was signed; check the wallet that created the request, or allow the fee with --max-fee";
-  requireAllowedFee({ value: fee, tokenId }, maxFee, undefined, advice);
   await confirmSigning(context, describeSignRequest(outputs, request.txPrefix), options.yes);
   write(formatResponse(await keys.sign(request)));
 }
