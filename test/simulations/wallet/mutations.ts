@@ -12,8 +12,8 @@ const FOG = "packages/protocol/fog/src";
 const ATTEMPT_LOCATED = "const blockIndex = spentIn ?? createdIn;";
 const NO_REPEAT_GUARD = {
   file: `${SDK}/payments/calls/repeat-guard.ts`,
-  find: "await task(steps ?? KEYED)",
-  replace: "await task(KEYED)",
+  find: "await task(protect)",
+  replace: "await task(() => ({}))",
 };
 const IS_SWAP = "prefixOf(built).inputs.some(({ inputRules }) => inputRules !== undefined)";
 
@@ -254,16 +254,16 @@ export const MUTATIONS: readonly WalletMutation[] = [
     edits: [NO_REPEAT_GUARD],
   },
   {
-    // A wallet object is exempt from its own running and successful calls, although its app may have given up on them.
+    // Running and successful calls are not repeats, although the app may have given up on them.
     name: "abandoned-call-pays-again",
     violates: "paidTwice",
     features: ["keylessApp"],
     edits: [
       {
         file: NO_REPEAT_GUARD.file,
-        find: 'if (entry.isMarked || payment.state.kind !== "paid") return true;',
-        replace: `if (this.#origins.get(entry.id) && (!entry.isMarked || this.#parts.tracker.isBusy(entry.id))) return false;
-          if (entry.isMarked || payment.state.kind !== "paid") return true;`,
+        find: "if (!isWanted) stopping.push(repeat);",
+        replace: `if (!isWanted && repeat.blockIndex === undefined && !this.#parts.tracker.isBusy(repeat.id))
+          stopping.push(repeat);`,
       },
     ],
   },

@@ -104,6 +104,7 @@ class Screen {
     session.log(`confirm "${intent.key}" as ${id.slice(0, 16)}`);
     const { code } = await session.attempt("confirm", review.confirm);
     end();
+    confirmation.isRepeat = code === "RepeatedPayment";
     if (code === undefined) this.#recordPaid(session, review);
   }
 

@@ -149,9 +149,9 @@ export const CHAT_MUTATIONS: readonly Mutation<Property>[] = [
         replace: "String(Math.random())",
       },
       {
-        file: `${PAGE}/review.ts`,
-        find: "await requireUnpaidRequest(wallet, request.code, key);",
-        replace: "{}",
+        file: "packages/wallet/sdk/src/history/repeat-finder.ts",
+        find: "if (id === order.id) return undefined;",
+        replace: "return undefined;",
       },
     ],
   },

@@ -98,7 +98,9 @@ function* checkLists(order: ReviewedOrder, landing: Landing | undefined): Iterab
       const isListed = unfinished.includes(id);
       if (status === "pending") yield report("still showed a pending");
       if (isListed && ["absent", "paid", "cancelled"].includes(status)) yield report(`listed the ${status}`);
-      if (!isListed && wasSaved && status === "unpaid" && !order.cancelledIds.has(id))
+      // A rejected repeat is not a payment, so the user has nothing to finish.
+      const isRepeat = order.confirmations.some((one) => one.id === id && one.isRepeat);
+      if (!isListed && wasSaved && status === "unpaid" && !order.cancelledIds.has(id) && !isRepeat)
         yield report("did not list the unpaid");
     }
   }

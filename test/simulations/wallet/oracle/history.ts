@@ -189,6 +189,8 @@ export interface Confirmation {
   readonly fee: bigint;
   /** The time at which the call ended, or its process crashed. */
   endedAt?: number;
+  /** Whether the call threw `RepeatedPayment`. */
+  isRepeat?: boolean;
 }
 
 export interface ViewReport extends Pick<PaymentView, "id" | "status" | "amount" | "recipients"> {
