@@ -92,7 +92,17 @@ test("recognizes its payment without the store if the balance is the same again"
   ledger.fund(alice.defaultSubaddress, [MOB]);
   await using restored = await walletOf(alice, ledger);
   expect((await restored.sweep(cold, key)).outcome).toBe("paid");
+  expect((await restored.sweep(cold, key)).outcome).toBe("paid");
   expect(listTransactions(ledger)).toHaveLength(1);
+});
+
+test.each(["appended", "forgotten"] as const)("rejects the key of an ordinary payment (%s)", async (fate) => {
+  const ledger = fund();
+  await using wallet = await walletOf(alice, ledger);
+  ledger.fate = fate;
+  await wallet.pay({ to: cold, amount: MOB / 2n }, key);
+  const error = { code: "IdempotencyKeyReused", data: { outcome: "unknown" } };
+  await expect(wallet.sweep(cold, key)).rejects.toMatchObject(error);
 });
 
 test("two processes with one key make one payment", async () => {
