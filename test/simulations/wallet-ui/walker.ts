@@ -402,6 +402,8 @@ export class Walker {
     if (interruption === undefined || interruption === "offlineBefore") {
       const status = { css: "[data-status]:not([data-status=sending])" };
       const shown = await tab.wallet.screen.first({ status, error: byRole("alert") });
+      for (const { name } of await tab.wallet.screen.all(byRole("alert")))
+        this.#world.log(tab, { type: "action", text: `  shows the error "${name}"` });
       if (await tab.wallet.screen.has(REJECTION)) return this.#finish(tab, intent, confirm, undefined);
       // An error in a sheet blocks the rest of the page until the user leaves it.
       if (shown === "error" && (await tab.wallet.screen.has({ css: "dialog[open] button" })))
