@@ -79,6 +79,11 @@ export class World {
     this.#sticksNext = true;
   }
 
+  /** Makes payments fail before they have a transaction, until the result is disposed. */
+  failBuilding(): Disposable {
+    return vi.spyOn(this.ledger, "provenTxOuts").mockRejectedValue(new Error("no proofs"));
+  }
+
   /** Suspends the next payment while it builds its transaction. Resolves `reached` then. */
   suspendNext(): { readonly reached: Promise<void>; readonly resume: () => void } {
     const reached = Promise.withResolvers<void>();

@@ -261,7 +261,7 @@ export const MUTATIONS: readonly WalletMutation[] = [
     edits: [
       {
         file: NO_REPEAT_GUARD.file,
-        find: "if (!isWanted) stopping.push(repeat);",
+        find: "if (!isWanted && !isOtherOrder) stopping.push(repeat);",
         replace: `if (!isWanted && repeat.blockIndex === undefined && !this.#parts.tracker.isBusy(repeat.id))
           stopping.push(repeat);`,
       },

@@ -1,4 +1,4 @@
-import { requestTestFunds, type WalletEvent } from "@mobilecoin-ts/client/worker";
+import { createIdempotencyKey, requestTestFunds, type WalletEvent } from "@mobilecoin-ts/client/worker";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { abortable, reasonOf } from "@mobilecoin-ts/runtime";
 import { signal } from "@preact/signals";
@@ -79,7 +79,10 @@ export class TracedPayment {
     alice.onObservation = (observation) => this.#observeAlice(observation);
     bob.onObservation = (observation) => this.#observeBob(observation);
     const payee = { to: String(bob.wallet.address), amount: { value: AMOUNT, tokenId: 0n } };
-    const prepared = await this.#retry(() => alice.wallet.prepare(payee));
+    // Each run of the tour repeats the payment on purpose.
+    const prepared = await this.#retry(() =>
+      alice.wallet.prepare(payee, { idempotencyKey: createIdempotencyKey() }),
+    );
     this.#update({ transaction: { fee: prepared.fee, keyImages: prepared.keyImages.map(bytesToHex) } });
 
     const onRetry = (error: unknown) => {

@@ -117,7 +117,10 @@ test("the height is requested again if blocks were downloaded after the sync", a
     for (let block = 0; block < 5; block++) network.fund(invoice.to, [1n]);
     return client.blocks(...call);
   });
-  const { tombstoneBlock } = await wallet.prepareUnsigned(invoice, { tombstoneDistance: 3n });
+  const { tombstoneBlock } = await wallet.prepareUnsigned(invoice, {
+    idempotencyKey: "second",
+    tombstoneDistance: 3n,
+  });
   expect(tombstoneBlock).toBe((await network.networkState()).blockCount + 3n);
 });
 

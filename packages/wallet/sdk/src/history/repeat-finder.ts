@@ -9,7 +9,6 @@ import {
   findOrigin,
   identifyOrder,
   identifyPayment,
-  identifySweep,
   type KeylessEntry,
 } from "../payments/calls/keyless-records.ts";
 import { hasApproved, type ReviewRecord } from "../payments/calls/review-records.ts";
@@ -31,13 +30,19 @@ import {
 } from "./earlier-payments.ts";
 import { isInPeriod, RepeatBlocks, toMilliseconds } from "./repeat-blocks.ts";
 
-/** An order, and what the store knows about its equal payments. */
-interface Query {
+export interface Search {
   readonly order: RepeatOrder;
+  /** The record of the key's earlier attempts. */
+  readonly retried: ReviewRecord | undefined;
+}
+
+/** An order, and what the store knows about its equal payments. */
+interface Query extends Search {
   readonly names: readonly string[];
   readonly identities: readonly string[];
   /** The equal payments that had no key. */
   readonly keyless: readonly KeylessEntry[];
+  readonly period: RepeatPeriod & { readonly firstBlock: bigint };
 }
 
 export class RepeatFinder {
@@ -55,40 +60,41 @@ export class RepeatFinder {
     this.#blocks = new RepeatBlocks(context.source, readOutputs);
   }
 
-  /**
-   * Returns each order's repeats, oldest first. Throws the store's errors.
-   *
-   * @param retried The record of the key's earlier confirmations, whose first one then also starts the period.
-   */
-  async find(
-    orders: readonly RepeatOrder[],
-    searched: RepeatPeriod,
-    retried?: ReviewRecord,
-  ): Promise<readonly (readonly Repeat[])[]> {
+  /** Returns each order's repeats, oldest first. A retry's period also starts with its first attempt. Throws the store's errors. */
+  async find(searches: readonly Search[], searched: RepeatPeriod): Promise<readonly (readonly Repeat[])[]> {
     const { pipeline, source } = this.#context;
-    const queries: Query[] = [];
-    for (const order of orders) {
-      const keyless = await pipeline.repeats.marks.read(identifyOrder(order));
-      queries.push({ order, names: nameRecipients(order), identities: listIdentities(order), keyless });
+    const known = [];
+    for (const search of searches) {
+      const keyless = await pipeline.repeats.marks.read(identifyOrder(search.order));
+      const own = search.retried ? undefined : await pipeline.journal.findSummary(search.order.id);
+      known.push({
+        ...search,
+        keyless,
+        startedAt: Number(search.retried?.startedAt ?? own?.createdAt ?? Infinity),
+      });
     }
 
     // A payment in a block that is not synced yet is always recent.
     const { blockCount } = source.outputs;
-    let firstBlock: bigint = blockCount;
-    for (const block of [searched.firstBlock, retried?.firstBlock])
-      if (block !== undefined && block < firstBlock) firstBlock = block;
-    const period = {
-      ...searched,
-      since: Math.floor(Math.min(searched.since, Number(retried?.startedAt ?? Infinity))),
-      firstBlock,
-    };
+    const shortest = extendPeriod({ ...searched, firstBlock: blockCount }, searched);
+    const queries = known.map(({ startedAt, ...query }) => ({
+      ...query,
+      names: nameRecipients(query.order),
+      identities: listIdentities(query.order),
+      // A block's timestamp is rounded down to a second.
+      period: extendPeriod(shortest, {
+        since: startedAt - 1000,
+        firstBlock: query.retried?.firstBlock,
+      }),
+    }));
+    const longest = queries.reduce((period, query) => extendPeriod(period, query.period), shortest);
 
-    const earlier = [...(await this.#readEarlier(queries, period, blockCount))];
+    const earlier = [...(await this.#readEarlier(queries, longest, blockCount))];
     const legs = earlier.flatMap((payment) => payment.payees.map(({ name }) => ({ name, payment })));
     const byName = Map.groupBy(legs, ({ name }) => name);
     return queries.map((query) =>
       [...new Set(query.names.flatMap((name) => byName.get(name)?.map(({ payment }) => payment) ?? []))]
-        .flatMap((payment) => compare(query, payment, period, retried) ?? [])
+        .flatMap((payment) => compare(query, payment) ?? [])
         .sort((a, b) => Number(a.blockIndex ?? Number.MAX_VALUE) - Number(b.blockIndex ?? Number.MAX_VALUE)),
     );
   }
@@ -128,7 +134,6 @@ export class RepeatFinder {
       const memo = payments.get(id);
       const requestId = memo?.requestId ?? (await this.#readRequestId(id));
       const identities = [await this.#identify(record, requestId)];
-      if (hasSweep && (await pipeline.hasSweep(id))) identities.push(identifySweep(record));
       const { tokenId } = terms;
       const landing = { blockIndex, time: times.get(id), paymentIntentId: memo?.paymentIntentId };
       payments.set(id, { id, record, identities, tokenId, payees, requestId: requestId ?? 0n, ...landing });
@@ -171,13 +176,15 @@ export class RepeatFinder {
   }
 }
 
+function extendPeriod(period: Query["period"], other: RepeatPeriod): Query["period"] {
+  let { firstBlock } = period;
+  if (other.firstBlock !== undefined && other.firstBlock < firstBlock) firstBlock = other.firstBlock;
+  return { ...period, since: Math.floor(Math.min(period.since, other.since)), firstBlock };
+}
+
 /** Returns the repeat that an earlier payment to one of the order's recipients is, if it is one. */
-function compare(
-  { order, names, identities, keyless }: Query,
-  payment: EarlierPayment,
-  period: RepeatPeriod,
-  retried: ReviewRecord | undefined,
-): Repeat | undefined {
+function compare(query: Query, payment: EarlierPayment): Repeat | undefined {
+  const { order, names, identities, keyless, period, retried } = query;
   const { id, record, tokenId, requestId, blockIndex, paymentIntentId } = payment;
   if (id === order.id) return undefined;
   const entry = keyless.find((one) => one.id === id);
@@ -205,9 +212,7 @@ function compare(
   else return undefined;
 
   const known = shares.filter((value) => value !== undefined);
-  const isSameCall = order.isSweep
-    ? entry !== undefined || payment.identities.includes(identifySweep(order))
-    : isEqual;
+  const isSameCall = order.isSweep ? entry !== undefined : isEqual;
   const mayReplace =
     isRecentlyEqual && record !== undefined && retried !== undefined && !hasApproved(retried, id);
   return {

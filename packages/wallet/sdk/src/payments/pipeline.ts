@@ -235,11 +235,7 @@ export class Pipeline {
    * Proposes a payment's stored transaction unchanged. Resolves when a node has accepted the transaction or the payment
    * is in the ledger.
    */
-  async submit(
-    id: string,
-    waiting: SubmitOptions & RepeatOptions,
-    protect?: Protect,
-  ): Promise<PaymentRecord> {
+  async submit(id: string, waiting: SubmitOptions & RepeatOptions, protect: Protect): Promise<PaymentRecord> {
     return this.tracker.call({ id }, waiting, (waitForTurn, stopped) =>
       runStoppable(this, { ...waiting, id, stopped }, (scope) =>
         this.#submit(id, { ...waiting, ...scope }, waitForTurn, protect),
@@ -251,13 +247,13 @@ export class Pipeline {
     id: string,
     waiting: SubmitOptions & RepeatOptions,
     waitForTurn: () => Promise<boolean>,
-    protect: Protect | undefined,
+    protect: Protect,
   ): Promise<PaymentRecord> {
     const { attempt: attemptId, discardsAtStart } = waiting;
     let stored = await this.#readSendable(id, waiting);
     if (stored.state.kind !== "paid" && (await waitForTurn())) stored = await this.#readSendable(id, waiting);
     while (stored.state.kind !== "paid") {
-      const guard = protect?.(this.#toOrder(stored)).guard;
+      const { guard } = protect(this.#toOrder(stored));
       const state = await this.#send(id, { attemptId, discardsAtStart, guard }, waiting);
       if (!isWithdrawnElsewhere(state)) return requireSubmitted(await this.#recheck(state), attemptId);
       stored = await this.#readSendable(id, waiting);

@@ -59,9 +59,9 @@ test.each([
   ["rejected", "refused"],
 ] as const)("an offline payment keeps its input after its proposal was %s", async (fate, state) => {
   const { network, payer, maker } = await open([3n]);
-  const earlier = await payer.prepare(invoice);
+  const earlier = await payer.prepare(invoice, { idempotencyKey: "earlier" });
   const copy = await payer.adopt("copy", (await transactionOf(payer, earlier.id)).tx, { isSent: false });
-  const unsigned = await maker.prepareUnsigned(invoice);
+  const unsigned = await maker.prepareUnsigned(invoice, { idempotencyKey: "unsigned" });
   await maker.acceptSigned(maker.fulfillSignerRequest(await unsigned.signingRequest()));
   network.fate = fate;
   await Promise.allSettled([maker.submit(unsigned)]);

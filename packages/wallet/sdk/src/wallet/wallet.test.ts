@@ -137,7 +137,7 @@ describe("wallet", () => {
     ledger.fund(alice.defaultSubaddress, [2n * MOB]);
     ledger.fate = "forgotten";
     const payment = await wallet.pay(toBob(MOB));
-    await expect(wallet.prepare(toBob(MOB))).rejects.toMatchObject({ code: "InsufficientFunds" });
+    await expect(wallet.prepare(toBob(MOB + 1n))).rejects.toMatchObject({ code: "InsufficientFunds" });
     for (let block = 0; block < 50; block++) ledger.append([]);
     await expect(payment.confirmed()).rejects.toMatchObject({ code: "TombstonePassed", retryable: true });
     await expect(wallet.prepare(toBob(MOB))).resolves.toBeDefined();

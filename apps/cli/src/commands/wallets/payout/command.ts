@@ -22,9 +22,9 @@ for every rerun.
 The summary warns about rows whose address and amount the account has paid outside this run in the last 14 days,
 and about other pending payments to a row's address from this data directory. Your answer at the prompt approves
 those payments. With --yes, or on a devnet without a terminal, the command pays nothing if a payment of a row's
-address and amount is pending, is less than two days old, has no known date, or was interrupted in the last
-seven days. It checks again before each transaction, and stops at a new repeat. --allow-repeats skips these
-checks, apart from the warning.
+address and amount is pending, is less than two days old, followed the row's first attempt, has no known date,
+or was interrupted in the last seven days. It checks again before each transaction, and stops at a new repeat.
+--allow-repeats skips these checks, apart from the warning.
 
 Statuses in the result:
   paid     the payment is in the ledger; the row has its block and a receipt in hex

@@ -62,6 +62,18 @@ test("a leg of a batch is rejected for two days, and causes a warning for 14", a
   ]);
 });
 
+test("a failed row is rejected however long ago another payment replaced it", async () => {
+  ledger.readTime = () => BigInt(Math.floor(Date.now() / 1000));
+  {
+    using _outage = vi.spyOn(ledger, "provenTxOuts").mockRejectedValue(new Error("no proofs"));
+    await expect(payRow(await RowRepeats.find(wallet, keys, [ann]), ann)).rejects.toThrow();
+  }
+  await (await payOutside([ann, ben])).confirmed();
+  const later = Date.now() + 20 * DAY_MS;
+  using _clock = vi.spyOn(Date, "now").mockReturnValue(later);
+  expect((await RowRepeats.find(wallet, keys, [ann, ben])).rejected).toEqual([ann]);
+});
+
 test.each([
   ["amount", { value: 2n * MOB, tokenId: 0n }],
   ["token", { value: MOB, tokenId: 1n }],

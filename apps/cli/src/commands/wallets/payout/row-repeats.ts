@@ -59,7 +59,7 @@ export class RowRepeats {
     if (this.rejected.length === 0) return;
     const rows = formatRows(this.rejected.map(({ number }) => number));
     throw new UserError(
-      `${rows} would repeat a payment outside this run that is pending, was interrupted, or may be less than two days old`,
+      `${rows} would repeat a payment outside this run that is pending, was interrupted, followed the row's first attempt, or may be less than two days old`,
       { advice: `${REPEAT_ADVICE}; this command sent no new payment` },
     );
   }

@@ -13,11 +13,14 @@ import type { PaymentOrder } from "./review-payment.ts";
 /** Prints a warning for each repeat. @throws RepeatError instead, if one needs an approval that no person can give. */
 export function reportRepeats(scope: WalletScope, order: PaymentOrder, repeats: readonly Repeat[]): void {
   if (!order.canAsk) rejectRepeats(scope, order, repeats);
+  // The SDK decides about the retry of a generated key, because its transaction may still land.
+  const mayBeRejected = !order.canAsk && selectRepeats(repeats, order).length > 0;
+  const result = mayBeRejected ? "" : "; this command makes an additional payment";
   for (const fact of describeRepeats(order, repeats, scope.network))
-    scope.terminal.err.write(`warning: ${fact}; this command makes an additional payment\n`);
+    scope.terminal.err.write(`warning: ${fact}${result}\n`);
 }
 
-/** @throws RepeatError if a repeat stops a payment that no person has reviewed. */
+/** @throws RepeatError if a repeat stops a new payment that no person has reviewed. */
 export function rejectRepeats(
   { network }: WalletScope,
   order: PaymentOrder,

@@ -16,6 +16,8 @@ export interface PaymentOrder {
   readonly idempotencyKey: string;
   /** Whether this command generated the key, so that no earlier payment can have used it. */
   readonly isNewKey: boolean;
+  /** Whether this command or an earlier one generated the key, which then does not show that the payment is a separate one. */
+  readonly isKeyless: boolean;
   /** The flags to append to a suggested command. */
   readonly suggestedFlags: string;
   /** Whether a person can answer a prompt. */
@@ -55,7 +57,7 @@ export async function confirmPayment(
   ]);
   if (!scope.isDevnet || merges > 0) scope.terminal.err.write(`${lines.join("\n")}\n`);
 
-  const check = { isKeyless: order.isNewKey, period, approved: undefined, rejects: undefined };
+  const check = { isKeyless: order.isKeyless, period, approved: undefined, rejects: undefined };
   const approved = repeats.map(({ id }) => id);
   const isLikelyRepeat =
     selectRepeats(repeats, check).length > 0 || repeats.some((one) => one.concernsOwnKey);
@@ -64,5 +66,5 @@ export async function confirmPayment(
     throw new UserError("the payment was not confirmed", { advice: NOT_SENT });
   }
   // A key states that the payment is a separate one, so no later payment rejects it either.
-  return order.isNewKey ? check : { ...check, approved, rejects: () => false };
+  return order.isKeyless ? check : { ...check, approved, rejects: () => false };
 }

@@ -27,7 +27,7 @@ export async function sendAmount(
   untilAccepted: WaitOptions,
 ): Promise<void> {
   const { wallet, network, signal } = session;
-  const { recipient, tokenId, idempotencyKey, maxFee, isNewKey: isKeyless } = order;
+  const { recipient, tokenId, idempotencyKey, maxFee, isNewKey, isKeyless } = order;
   const payee = { to: recipient.code ?? recipient.address, amount: { value: amount, tokenId } };
   const options = { idempotencyKey, ...(maxFee !== undefined && { maxFee }) };
   let merges = 0;
@@ -36,7 +36,7 @@ export async function sendAmount(
   const hooks: ReviewHooks = {
     signal,
     // A new key cannot have paid.
-    findPaid: isKeyless ? async () => undefined : undefined,
+    findPaid: isNewKey ? async () => undefined : undefined,
     async quote(...args) {
       const quote = await wallet
         .quote(...args)

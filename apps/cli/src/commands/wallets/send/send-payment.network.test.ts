@@ -355,6 +355,7 @@ describe("mobilecoin send", () => {
         const order = {
           recipient,
           isNewKey,
+          isKeyless: isNewKey,
           tokenId: 0n,
           maxFee: undefined,
           suggestedFlags: "",

@@ -12,6 +12,7 @@ import {
 } from "@mobilecoin-ts/sdk";
 import {
   findNamedToken,
+  INTERNALS,
   readKeyRejection,
   readStoredOutcome,
   type TokenSource,
@@ -77,7 +78,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       ? {}
       : { reserve: parseAmountOption(options.reserve, tokenId, selected, network) };
   checkConfirmation(scope, options);
-  const order = {
+  const requested = {
     recipient,
     tokenId,
     maxFee,
@@ -90,7 +91,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
   const interruptAdvice = adviseOnUnknown(account, idempotencyKey, options);
   const resume = {
     advice: `avoid paying twice by repeating it with ${idempotencyKeyFlag(idempotencyKey)}`,
-    isRequired: order.isNewKey,
+    isRequired: requested.isNewKey,
   };
 
   await withWallet(
@@ -101,6 +102,8 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       // The SDK rejects this too, but only after the review. `withWallet` adds the advice.
       if (isStoppedInFlight(await wallet.payment(idempotencyKey)))
         throw new UserError("the payment was stopped");
+      const isKeyless = requested.isNewKey || (await wallet[INTERNALS].isKeyless(idempotencyKey));
+      const order = { ...requested, isKeyless };
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId, network) };
       const syncedBlocks = wallet.blockCount;
       const fail = async (cause: unknown): Promise<never> => {

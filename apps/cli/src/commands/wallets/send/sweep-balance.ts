@@ -38,7 +38,7 @@ export async function sweepBalance(
   fail: (cause: unknown) => Promise<never>,
 ): Promise<Payment> {
   const { wallet, account } = session;
-  const { recipient, tokenId, idempotencyKey, maxFee, isNewKey: isKeyless } = order;
+  const { recipient, tokenId, idempotencyKey, maxFee, isKeyless } = order;
   const to = recipient.code ?? recipient.address;
   const internals = wallet[INTERNALS];
   // A cancel during the review also applies to this command.

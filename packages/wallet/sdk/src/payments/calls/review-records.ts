@@ -1,10 +1,10 @@
-/** The record of a key's confirmed reviews. A retry overwrites the saved call, so the first attempt is stored here. */
+/** The record of a key's checked calls. A retry overwrites the saved call, so the first attempt is stored here. */
 import { f, message } from "@mobilecoin-ts/wire";
 import type { WalletRecords } from "../../store/wallet-records.ts";
 import { findCallRecord } from "./call-records.ts";
 
 export interface ReviewRecord {
-  /** When the key was first confirmed, in Unix milliseconds. */
+  /** When the key's first checked call started, in Unix milliseconds. */
   readonly startedAt: bigint;
   /** The first block that its first review had not synced, if known. */
   readonly firstBlock: bigint | undefined;
@@ -21,7 +21,7 @@ const codec = message<ReviewRecord>("PaymentReview", {
   approved: f.repeated(3, message("ApprovedRepeat", { id: f.string(1) })),
 });
 
-/** Returns the record of a key that has been confirmed. If only its call was saved, that call counts as the first attempt. */
+/** Returns the record of a key that has had a checked call. If only its call was saved, that call counts as the first attempt. */
 export async function findReviewRecord(
   records: WalletRecords,
   id: string,

@@ -67,12 +67,14 @@ export interface FoundRepeats {
  * `approved` and `rejects` again, so a sweep's `approve` can set them once a person has seen the amount.
  */
 export interface RepeatCheck {
-  /** Whether one of our clients created the key, so that the key does not show that the payment is a separate one. */
+  /** Whether one of our clients has created the key, which then does not show that the payment is a separate one. The store remembers that. */
   readonly isKeyless: boolean;
   /** The period that the review has searched. Defaults to the ten minutes before the call. */
   readonly period?: RepeatPeriod | undefined;
   /** The ids of the repeats that a person has approved. It is undefined if no person has reviewed the payment. */
   readonly approved?: readonly string[] | undefined;
+  /** When the review listed the repeats, in Unix milliseconds. */
+  readonly reviewedAt?: number | undefined;
   /** Replaces the rule for the repeats that are not approved. */
   readonly rejects?: ((repeat: Repeat) => boolean) | undefined;
 }
