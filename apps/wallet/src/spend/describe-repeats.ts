@@ -1,4 +1,4 @@
-import { REPEAT_MS, type Repeat, readLinkTerms } from "@mobilecoin-ts/sdk/internal/values";
+import { REPEAT_MS, type Repeat, readLinkTerms, sumByToken } from "@mobilecoin-ts/sdk/internal/values";
 import type { Amount } from "@mobilecoin-ts/sdk/worker";
 import { date, list } from "@mobilecoin-ts/ui/format";
 import type { Payee } from "../recipients/payee.ts";
@@ -49,9 +49,7 @@ function describeRequest(
   { to, formatAmount, areAmountsHidden }: WordingOptions,
 ): RepeatNotice {
   const text = messages.repeats;
-  const sums = new Map<bigint, bigint>();
-  for (const { value, tokenId } of repeats.flatMap(({ amount }) => amount ?? []))
-    sums.set(tokenId, (sums.get(tokenId) ?? 0n) + value);
+  const sums = sumByToken(repeats);
   const others = new Set(repeats.flatMap(({ otherAccount }) => otherAccount ?? []));
   const paidAt = repeats.at(-1)?.paidAt;
 

@@ -3,13 +3,13 @@ import { bytesToHex } from "@mobilecoin-ts/crypto";
 import type { Amount, BlockCount } from "@mobilecoin-ts/transaction";
 import { preventProxy } from "../prevent-proxy.ts";
 import { type AccountKeys, viewKeyOf } from "../signing/account-keys.ts";
+import { sumByToken } from "../sum-by-token.ts";
 import { readTokenId } from "../token-id.ts";
 import type { AccountSource, ServiceHeights } from "./account-source.ts";
 import { attachToken, NO_BALANCE } from "./no-balance.ts";
 import { isGift, type UnverifiedTxOut, type WalletTxOut } from "./outputs/wallet-tx-out.ts";
 import { groupPaidRequests, type RequestPayment } from "./paid-requests.ts";
 import { type Coverage, limitCoverage } from "./state/coverage.ts";
-import { sumByToken } from "./state/owned-outputs.ts";
 
 /** The maximum number of blocks that a snapshot can fall behind before it is reported as lagging. */
 const LAG_LIMIT = 2n;

@@ -1,9 +1,10 @@
 /** Puts the SDK's repeats into words. */
-import { type Amount, formatAmount } from "@mobilecoin-ts/sdk";
+import { formatAmount } from "@mobilecoin-ts/sdk";
 import {
   type Repeat,
   readLinkTerms,
   selectRepeats,
+  sumByToken,
   type TokenSource,
 } from "@mobilecoin-ts/sdk/internal/values";
 import { RepeatError } from "../../../wallet/payment-failure.ts";
@@ -47,18 +48,18 @@ function describeRepeats(order: PaymentOrder, repeats: readonly Repeat[], networ
 }
 
 function describeRequest(order: PaymentOrder, repeats: readonly Repeat[], network: TokenSource): string[] {
-  const format = (amounts: readonly Amount[]) =>
-    amounts.map((one) => formatAmount(one, network)).join(" and ");
+  const format = (sums: ReadonlyMap<bigint, bigint>) =>
+    Array.from(sums, ([tokenId, value]) => formatAmount({ value, tokenId }, network)).join(" and ");
   const paid = sumByToken(repeats.filter(({ blockIndex }) => blockIndex !== undefined));
   const pending = sumByToken(repeats.filter(({ blockIndex }) => blockIndex === undefined));
   const facts: string[] = [];
-  if (paid.length > 0)
+  if (paid.size > 0)
     facts.push(
       `this account has already paid ${format(paid)} for this request${describeRest(order, paid, network)}`,
     );
   if (repeats.some(({ amount }) => amount === undefined))
     facts.push("an earlier payment to several recipients has paid an unknown amount for this request");
-  if (pending.length > 0)
+  if (pending.size > 0)
     facts.push(`earlier payments of ${format(pending)} for this request may still complete`);
   return facts;
 }
@@ -66,21 +67,13 @@ function describeRequest(order: PaymentOrder, repeats: readonly Repeat[], networ
 /** States the most that a request still lacks. A code's amount may already exclude `paid`, so only a link's total shows that. */
 function describeRest(
   { recipient, tokenId }: PaymentOrder,
-  paid: readonly Amount[],
+  paid: ReadonlyMap<bigint, bigint>,
   network: TokenSource,
 ): string {
   const { total } = readLinkTerms(recipient.code ?? "");
   if (total === undefined || recipient.amount === undefined || total < recipient.amount) return "";
-  const rest = total - (paid.find((sum) => sum.tokenId === tokenId)?.value ?? 0n);
+  const rest = total - (paid.get(tokenId) ?? 0n);
   if (rest <= 0n) return ", so it is paid in full";
   const value = rest < recipient.amount ? rest : recipient.amount;
   return `, and at most ${formatAmount({ value, tokenId }, network)} is still unpaid`;
-}
-
-function sumByToken(repeats: readonly Repeat[]): readonly Amount[] {
-  const amounts = repeats.flatMap(({ amount }) => amount ?? []);
-  return Array.from(
-    Map.groupBy(amounts, ({ tokenId }) => tokenId),
-    ([tokenId, group]) => ({ tokenId, value: group.reduce((sum, { value }) => sum + value, 0n) }),
-  );
 }

@@ -3,6 +3,7 @@ import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { type BlockCount, type BlockIndex, decryptMemo, giftCodeShortHash } from "@mobilecoin-ts/transaction";
 import type { SyncedTxo } from "@mobilecoin-ts/transaction/offline";
 import { SdkError } from "../../error.ts";
+import { sumByToken } from "../../sum-by-token.ts";
 import {
   type AccountBlock,
   type BlockQuery,
@@ -572,11 +573,4 @@ function rejectPaged(): never {
 
 function earlier(a: bigint, b: bigint): bigint {
   return a < b ? a : b;
-}
-
-/** Returns the sum of these outputs by token id. */
-export function sumByToken(outputs: readonly WalletTxOut[]): ReadonlyMap<bigint, bigint> {
-  const sums = new Map<bigint, bigint>();
-  for (const { amount } of outputs) sums.set(amount.tokenId, (sums.get(amount.tokenId) ?? 0n) + amount.value);
-  return sums;
 }
