@@ -57,7 +57,7 @@ const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = {
   ],
   "packages/wallet/sdk/src": [
     ["error.ts", "internals-key.ts", "known-fields.ts", "package-copy.ts", "prevent-proxy.ts"],
-    ["check-options.ts", "token-id.ts"],
+    ["check-options.ts", "sum-by-token.ts", "token-id.ts"],
     ["store/", "signing/", "scan/"],
     ["account/subaddresses/"],
     ["account/outputs/"],
