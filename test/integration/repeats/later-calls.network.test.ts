@@ -75,9 +75,20 @@ test("equal orders with their own keys can be retried at once, but a new order r
   world.advance(HOUR);
   const [a, b, c] = await Promise.all([review("a"), review("b"), review("c")]);
   await Promise.all([a.confirm(), b.confirm()]);
-  await (await review("d")).confirm();
+  await wallet.pay(order, { idempotencyKey: "d" });
   await expect(c.confirm()).rejects.toMatchObject(REPEATED);
   expect(await world.readReceived()).toBe(9n * MOB);
+});
+
+test("of two retries with their own keys for one request, only the first pays", async () => {
+  const { world, wallet, fail } = await setUp();
+  const to = world.shop.paymentRequest({ amount: MOB }).code;
+  const review = (idempotencyKey: string) => wallet.review({ to }, { idempotencyKey });
+  for (const key of ["a", "b"]) await fail(async () => (await review(key)).confirm());
+  world.advance(HOUR);
+  const [a, b] = await Promise.all([review("a"), review("b")]);
+  await a.confirm();
+  await expect(b.confirm()).rejects.toMatchObject(REPEATED);
 });
 
 test("the retry of a payment without a key replaces an open retry with an own key", async () => {
