@@ -111,6 +111,14 @@ test("`prepare` and `submit` without a key reject a repeat, and a prepared payme
   expect(await world.readReceived()).toBe(6n * MOB);
 });
 
+test("a payment that awaits its signature is a repeat until it is discarded", async () => {
+  const { wallet, order } = await setUp();
+  const first = await wallet.prepareUnsigned(order);
+  await expect(wallet.prepareUnsigned(order)).rejects.toMatchObject(REPEATED);
+  await wallet.discard(first);
+  expect((await wallet.prepareUnsigned(order)).status.state).toBe("unsigned");
+});
+
 test("a sweep without a key may follow a sweep of another amount that had one", async () => {
   const { world, wallet, order } = await setUp();
   await (await wallet.sweep(order.to, { idempotencyKey: "own" })).confirmed();

@@ -23,9 +23,9 @@ export class RepeatError extends UserError {
     const resume =
       earlierPaymentId === undefined
         ? ""
-        : `to resume that payment, repeat the command with ${idempotencyKeyFlag(earlierPaymentId)}; `;
+        : `if that payment is for the same order, resume it: repeat the command with ${idempotencyKeyFlag(earlierPaymentId)}; `;
     super(problem, {
-      advice: `this command sent no new payment; ${resume}to make another payment, pass a new --idempotency-key`,
+      advice: `this command sent no new payment; ${resume}to pay a separate order, pass a new --idempotency-key`,
     });
     this.earlierPaymentId = earlierPaymentId;
   }

@@ -127,7 +127,9 @@ export class RepeatFinder {
       const { id, state, terms } = record;
       const payees = listStoredPayees(record);
       const blockIndex = state.kind === "paid" ? state.blockIndex : undefined;
-      if (findOutcome(record) === "unpaid" || !payees.some(({ name }) => names.has(name))) continue;
+      // An unsigned payment counts, because no check can stop it once its signer has the request.
+      const isUnpaid = findOutcome(record) === "unpaid" && state.kind !== "unsigned";
+      if (isUnpaid || !payees.some(({ name }) => names.has(name))) continue;
       const isSkippedBlock = blockIndex !== undefined && blockIndex < blockCount && !times.has(id);
       if (isSkippedBlock && !payees.some(({ value }) => isAmountWanted(value))) continue;
 

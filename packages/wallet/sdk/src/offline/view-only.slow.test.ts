@@ -372,11 +372,13 @@ describe("an offline signer", () => {
     // The signer's response is a complete transaction, so this payment can still land.
     expect((await wallet.discard(unsignedPayment)).status).toEqual({ state: "abandoned" });
     await expect(wallet.acceptSigned(signed)).rejects.toMatchObject({ code: "ForeignAnswer" });
-    const expiring = await wallet.prepareUnsigned(all, { tombstoneDistance: 2n });
+    const expiring = await wallet.prepareUnsigned(all, { idempotencyKey: "second", tombstoneDistance: 2n });
     for (let block = 0; block < 2; block++) ledger.append([]);
     expect((await wallet.sync()).balance().spendable).toBe(6n * MOB);
     expect((await wallet.payment(expiring.id))!.status).toEqual({ state: "void", reason: "expired" });
-    await expect(wallet.prepareUnsigned(all, { tombstoneDistance: 20_161n })).rejects.toMatchObject({
+    await expect(
+      wallet.prepareUnsigned(all, { idempotencyKey: "third", tombstoneDistance: 20_161n }),
+    ).rejects.toMatchObject({
       code: "InvalidPayment",
     });
   });

@@ -45,7 +45,7 @@ test("no other payment spends the input of an unsigned payment until that one is
   const { network, payer, maker } = await open([3n]);
   const inputs = [network.newest.publicKey];
   const earlier = await payer.prepare(invoice);
-  const unsigned = await maker.prepareUnsigned(invoice);
+  const unsigned = await maker.prepareUnsigned({ ...invoice, amount: MOB / 2n });
   await expect(payer.submit(earlier)).rejects.toMatchObject(RESERVED);
   for (const method of ["pay", "prepare", "prepareUnsigned", "quote"] as const)
     await expect(payer[method](invoice, { inputs })).rejects.toMatchObject(RESERVED);
@@ -71,7 +71,7 @@ test.each([
 
 test("an unsigned payment avoids the inputs of a prepared payment", async () => {
   const { payer } = await open([3n, 3n]);
-  const earlier = await payer.prepare(invoice);
+  const earlier = await payer.prepare(invoice, { idempotencyKey: "earlier" });
   const unsigned = await payer.prepareUnsigned(invoice);
   await (await payer.submit(earlier)).confirmed(QUICKLY);
   expect((await payer.payment(unsigned.id))?.status.state).toBe("unsigned");

@@ -25,7 +25,7 @@ Repeated payments:
 
   With --yes, or on a devnet without a terminal, a command without a key exits with status 1 instead. It still
   pays if the other payment has another amount, unless both are for a request that states an amount. With a
-  key that you chose, the command warns and pays. A key that the command generated counts as none.
+  key that you chose, the command warns and pays. A key that this data directory generated counts as none.
 
   These checks cannot see another machine's pending payments, or the blocks that --since skips.
 

@@ -136,7 +136,7 @@ export function repeatedPayment(reason: Repeat["reason"], earlierPaymentId: stri
   const remedy =
     earlierPaymentId === undefined
       ? "check the history"
-      : `to resume that payment, pass "${earlierPaymentId}" (\`data.earlierPaymentId\`) as \`idempotencyKey\``;
+      : `if that payment is for the same order, resume it by passing "${earlierPaymentId}" (\`data.earlierPaymentId\`) as \`idempotencyKey\``;
   return new SdkError(
     "RepeatedPayment",
     `${PROBLEMS[reason]}, so this one was not sent; ${remedy}; to pay again, call \`pay\` with a new key from ` +

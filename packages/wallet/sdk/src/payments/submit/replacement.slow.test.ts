@@ -94,7 +94,7 @@ test.each(["before", "during"])(
 test("a replacement keeps its own input, even if another pending payment spends it too", async () => {
   const inputs = [(await wallet.sync()).outputs[0]!.txOut.publicKey];
   await wallet.pay(invoice, { ...key, inputs });
-  await wallet.submit(await wallet.prepare(invoice, { inputs }));
+  await wallet.submit(await wallet.prepare(invoice, { idempotencyKey: "other", inputs }));
   expect((await wallet.pay(invoice, { ...key, inputs, fee: 2n * FEE })).fee).toBe(2n * FEE);
 });
 
