@@ -14,7 +14,7 @@ import { openPayingTab } from "../../../apps/wallet/src/spend/testing/paying-tab
 import { type Order, ROOM, type World } from "./world.ts";
 
 /** A payment that a client is about to make. */
-export interface Attempt {
+interface Attempt {
   readonly hasWarning: boolean;
   /** Approves any warning. Returns true once the payment is sent, and false if it was rejected as a repeat. */
   readonly confirm: () => Promise<boolean>;

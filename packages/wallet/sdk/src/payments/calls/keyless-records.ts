@@ -37,7 +37,7 @@ export function identifyPayment({ terms, requestIds }: Pick<Intent, "terms" | "r
 }
 
 /** Returns a string that is equal for sweeps with the same recipient and token. */
-export function identifySweep({ terms }: Pick<Intent, "terms">): string {
+function identifySweep({ terms }: Pick<Intent, "terms">): string {
   return hash(["sweep", canonicalTerms({ ...terms, amount: 0n })]);
 }
 
