@@ -163,7 +163,7 @@ export class Bot {
       return { isSent: true };
     try {
       const review = await Promise.race([
-        room.review({ to: author, amount, idempotencyKey }),
+        room.review({ to: author, amount, idempotencyKey, maxFee: toMob(FEE_LIMIT) }),
         setTimeout(REVIEW_TIMEOUT_MS, undefined, { ref: false }),
       ]);
       if (review === undefined) return { problem: "The network is slow. Try again later." };
@@ -185,6 +185,7 @@ export class Bot {
       to: author,
       amount: toMob(value),
       idempotencyKey: toWithdrawalKey(id),
+      maxFee: toMob(FEE_LIMIT),
     });
     // If the fees have grown since the booking, the operator pays the difference.
     if (review.fee.value > FEE_LIMIT)

@@ -162,7 +162,7 @@ describe("a withdrawal", () => {
     const perform = await own.book(write(ANN, "!withdraw 2 MOB"));
     const replacement = await addMember(ANN);
     setFee(MOB + 1n);
-    await expect(perform()).rejects.toThrow("expected a fee of at most 1 MOB");
+    await expect(perform()).rejects.toMatchObject({ code: "FeeTooHigh" });
     setFee(2n * PRICE);
     expect(await perform()).toContain("Sent 2 MOB");
     expect([await ann.readTotal(), await replacement.readTotal()]).toEqual([0n, 2n * MOB]);

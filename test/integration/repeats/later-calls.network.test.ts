@@ -10,6 +10,7 @@ import { runWords } from "../../../apps/cli/src/program.ts";
 import { MOB, World } from "./world.ts";
 
 const HOUR = 3_600_000;
+const ALLOW = { allowRepeat: true };
 const REPEATED = { code: "RepeatedPayment" };
 
 async function setUp() {
@@ -68,15 +69,16 @@ test("`send --yes` rejects the retry of its own key if another device has paid s
   expect(await world.readReceived()).toBe(3n * MOB);
 });
 
-test("equal orders with their own keys can be retried at once, but a new order replaces an open retry", async () => {
+test("equal orders with their own keys can be retried at once with `allowRepeat`, which approves no new order", async () => {
   const { world, wallet, order, fail } = await setUp();
   const review = (idempotencyKey: string) => wallet.review(order, { idempotencyKey });
-  for (const key of ["a", "b", "c"]) await fail(async () => (await review(key)).confirm());
+  for (const key of ["a", "b", "c", "e"]) await fail(async () => (await review(key)).confirm());
   world.advance(HOUR);
-  const [a, b, c] = await Promise.all([review("a"), review("b"), review("c")]);
-  await Promise.all([a.confirm(), b.confirm()]);
-  await wallet.pay(order, { idempotencyKey: "d" });
+  const [a, b, c, e] = await Promise.all([review("a"), review("b"), review("c"), review("e")]);
+  await Promise.all([a.confirm(ALLOW), b.confirm(ALLOW)]);
   await expect(c.confirm()).rejects.toMatchObject(REPEATED);
+  await wallet.pay(order, { idempotencyKey: "d" });
+  await expect(e.confirm(ALLOW)).rejects.toMatchObject(REPEATED);
   expect(await world.readReceived()).toBe(9n * MOB);
 });
 
@@ -88,7 +90,7 @@ test("of two retries with their own keys for one request, only the first pays", 
   world.advance(HOUR);
   const [a, b] = await Promise.all([review("a"), review("b")]);
   await a.confirm();
-  await expect(b.confirm()).rejects.toMatchObject(REPEATED);
+  await expect(b.confirm(ALLOW)).rejects.toMatchObject(REPEATED);
 });
 
 test("the retry of a payment without a key replaces an open retry with an own key", async () => {
@@ -98,7 +100,7 @@ test("the retry of a payment without a key replaces an open retry with an own ke
   world.advance(HOUR);
   const review = await wallet.review(order, own);
   await wallet.pay(order, generated);
-  await expect(review.confirm()).rejects.toMatchObject(REPEATED);
+  await expect(review.confirm(ALLOW)).rejects.toMatchObject(REPEATED);
 });
 
 test("`prepare` and `submit` without a key reject a repeat, and a prepared payment is not one", async () => {

@@ -19,6 +19,7 @@ const [alice, bob] = [payerPhrase, payeePhrase].map(
 );
 const stranger = AccountKey.random().defaultSubaddress;
 const invoice = { to: bob!, amount: "1 MOB", paymentRequestId: 7n };
+const REPEATED = { code: "RepeatedPayment" };
 const poll = <T>(read: () => T) => expect.poll(read, { timeout: 600_000, interval: 5 });
 
 let ledger: MemoryLedger;
@@ -144,57 +145,50 @@ function failAnother(payee = invoice) {
 }
 
 async function payDirectly(payee = invoice): Promise<void> {
-  await (await (await openTab()).pay(payee)).confirmed();
+  await (await (await openTab()).pay(payee, { idempotencyKey: createIdempotencyKey() })).confirmed();
 }
 
-test.each([
-  ["a direct payment", () => payDirectly()],
-  ["a call that has also failed", () => failAnother()],
-])(
-  "a retry needs `allowRepeat` after %s with the same terms, even if the clock steps back",
-  async (_name, replace) => {
-    const id = key;
-    const bubble = await confirmOffline();
-    vi.spyOn(wallClock, "now").mockReturnValue(Date.now() - 3_600_000);
-    await replace();
-    const sent = ledger.proposed.length;
-    await expect(retry(bubble)).rejects.toThrow();
-    await poll(() => bubble.now?.error).toBeDefined();
-    expect(describeError(bubble.now?.error)).toMatch(/later payment/);
-    expect([readView(bubble), ledger.proposed.length]).toEqual(["unpaid review cancel", sent]);
+test("a retry needs `allowRepeat` after a payment with the same terms, even if the clock steps back", async () => {
+  const id = key;
+  const bubble = await confirmOffline();
+  vi.spyOn(wallClock, "now").mockReturnValue(Date.now() - 3_600_000);
+  await payDirectly();
+  const sent = ledger.proposed.length;
+  await expect(retry(bubble)).rejects.toThrow();
+  await poll(() => bubble.now?.error).toBeDefined();
+  expect(bubble.now?.error).toMatchObject(REPEATED);
+  expect([readView(bubble), ledger.proposed.length]).toEqual(["unpaid review cancel", sent]);
 
-    ledger.minimumFees = new Map([[0n, 2n * FEE]]);
-    const again = await reviewAgain(bubble);
-    expect([again.id, again.total.value]).toEqual([id, MOB + 2n * FEE]);
-    await again.confirm({ allowRepeat: true });
-    await poll(() => readView(bubble)).toBe("paid");
-    const payee = await openTab(payeePhrase);
-    expect(await payee.verifyReceipt(bubble.now!.receipt!, { from: alice! })).toMatchObject({
-      paymentRequestId: 7n,
-    });
-  },
-);
+  ledger.minimumFees = new Map([[0n, 2n * FEE]]);
+  const again = await reviewAgain(bubble);
+  expect([again.id, again.total.value]).toEqual([id, MOB + 2n * FEE]);
+  await again.confirm({ allowRepeat: true });
+  await poll(() => readView(bubble)).toBe("paid");
+  const payee = await openTab(payeePhrase);
+  expect(await payee.verifyReceipt(bubble.now!.receipt!, { from: alice! })).toMatchObject({
+    paymentRequestId: 7n,
+  });
+});
 
-test("retrying every failed payment with the same terms sends only the last one", async () => {
+test("retrying every failed payment with the same terms sends only one", async () => {
   const bubbles = [await confirmOffline(), await failAnother(), await failAnother()];
   await Promise.allSettled(bubbles.map(retry));
-  await poll(() => bubbles.map(({ now }) => now?.status)).toEqual(["unpaid", "unpaid", "paid"]);
+  await poll(() => bubbles.map(({ now }) => now?.status).sort()).toEqual(["paid", "unpaid", "unpaid"]);
   expect(ledger.proposed).toHaveLength(1);
 });
 
 test("a retry ignores earlier payments, stopped calls, other amounts and other requests", async () => {
-  await payDirectly();
-  const bubble = await confirmOffline();
-  await payDirectly({ ...invoice, amount: "2 MOB" });
-  await payDirectly({ ...invoice, paymentRequestId: 8n });
-  await failAnother({ ...invoice, paymentRequestId: 8n });
-  await failAnother();
+  const plain = { ...invoice, paymentRequestId: 0n };
+  await payDirectly(plain);
+  const bubble = await confirmOffline({}, plain);
+  await payDirectly({ ...plain, amount: "2 MOB" });
+  await payDirectly({ ...plain, paymentRequestId: 8n });
+  await failAnother(plain);
   await (await openTab())[INTERNALS].stop(key);
   expect(await retry(bubble)).toMatchObject({ outcome: "paid" });
 });
 
 describe("a replaced payment", () => {
-  const replaced = { data: { reason: "replaced" } };
   const raiseFee = () => (ledger.minimumFees = new Map([[0n, 2n * FEE]]));
 
   test.each([
@@ -205,8 +199,7 @@ describe("a replaced payment", () => {
     await poll(() => bubble.now?.error?.code).toBe("FeeTooHigh");
     await payDirectly();
     const again = await reviewAgain(bubble);
-    expect(again.warning).toMatchObject(replaced);
-    expect(describeError(again.warning)).toMatch(/later payment/);
+    expect(again.warning).toMatchObject(REPEATED);
     await again.confirm({ allowRepeat: true });
     await poll(() => bubble.now).toMatchObject({ status: "paid", error: undefined });
   });
@@ -215,19 +208,19 @@ describe("a replaced payment", () => {
     const bubble = await confirmOffline();
     await payDirectly();
     const again = await (source === "bubble" ? reviewAgain(bubble) : review(await openTab()));
-    expect(again.warning).toMatchObject(replaced);
+    expect(again.warning).toMatchObject(REPEATED);
   });
 
-  test("rejects a review that is already open, and warns until the replacement is stopped", async () => {
+  test("rejects a review that is already open, but only once the replacement is sent", async () => {
     const bubble = await confirmOffline();
+    const replacement = await failAnother();
     const early = await reviewAgain(bubble);
     expect(early.warning).toBeUndefined();
-    await failAnother();
+    await retry(replacement);
     void early.confirm();
-    await poll(() => bubble.now?.error).toMatchObject(replaced);
-    expect((await reviewAgain(bubble)).warning).toMatchObject(replaced);
-    await (await openTab())[INTERNALS].stop(key);
-    expect([(await reviewAgain(bubble)).warning, ledger.proposed]).toEqual([undefined, []]);
+    await poll(() => bubble.now?.error).toMatchObject(REPEATED);
+    expect((await reviewAgain(bubble)).warning).toMatchObject(REPEATED);
+    expect(ledger.proposed).toHaveLength(1);
   });
 });
 
@@ -318,14 +311,14 @@ async function cancelOffline(): Promise<void> {
 
 test("two reloaded tabs resume a cancellation for one fee, and only within its limit", async () => {
   await cancelOffline();
-  ledger.minimumFees = new Map([[0n, 26n * FEE]]);
+  ledger.minimumFees = new Map([[0n, 11n * FEE]]);
   const wallet = await openTab();
   const bubbles = [await mountBubble(wallet), await mountBubble(await openTab())];
   await poll(() => bubbles[0]?.now).toMatchObject({ status: "cancelling", error: { code: "FeeTooHigh" } });
   expect(ledger.proposed).toEqual([]);
-  ledger.minimumFees = new Map([[0n, 25n * FEE]]);
+  ledger.minimumFees = new Map([[0n, 10n * FEE]]);
   await poll(() => bubbles.map(readView)).toEqual(["cancelled", "cancelled"]);
-  expect((await wallet.sync()).balance().total).toBe(15n * MOB - 25n * FEE);
+  expect((await wallet.sync()).balance().total).toBe(15n * MOB - 10n * FEE);
 });
 
 test.each([
@@ -694,7 +687,7 @@ test("a bubble notices a change that many later ones have displaced", async () =
     .mockImplementation((position) => suspended.promise.then(() => list(position)));
   await poll(() => polls.mock.calls.length).toBe(1);
   await (await other.pay(invoice, { idempotencyKey: key })).confirmed();
-  const unsent = await other.prepare(invoice);
+  const unsent = await other.prepare(invoice, { idempotencyKey: "unsent" });
   await other.discard(unsent.id);
   for (let i = 0; i < 16; i++)
     await other.discard((await other.prepare(invoice, { idempotencyKey: unsent.id })).id);

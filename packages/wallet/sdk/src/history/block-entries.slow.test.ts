@@ -1,6 +1,7 @@
 import { AccountKey, shortAddressHash } from "@mobilecoin-ts/account";
 import { keyImagesOf, type Tx } from "@mobilecoin-ts/transaction";
 import { beforeEach, expect, test, vi } from "vitest";
+import { createIdempotencyKey } from "../payments/model/random-key.ts";
 import type { PayOptions } from "../payments/payee.ts";
 import { memoryStore } from "../store/memory-store.ts";
 import { outputTo, transactionOf } from "../testing/forgery.ts";
@@ -25,7 +26,11 @@ beforeEach(() => {
 });
 
 async function prepare(wallet: OpenWallet, coin: number, options: PayOptions = {}) {
-  const payment = await wallet.prepare(toBob, { ...options, inputs: [coins[coin]!] });
+  const payment = await wallet.prepare(toBob, {
+    idempotencyKey: createIdempotencyKey(),
+    ...options,
+    inputs: [coins[coin]!],
+  });
   return { payment, ...(await transactionOf(wallet, payment.id)) };
 }
 
@@ -171,7 +176,10 @@ test.each(["change", "payee"])(
     await using other = await walletOf(alice, ledger);
     const paid = await prepare(other, 0, { idempotencyKey: "order", memos: "none" });
     const to = difference === "payee" ? AccountKey.random().defaultSubaddress : bob;
-    const equal = await other.prepare({ to, amount: MOB }, { inputs: [coins[1]!] });
+    const equal = await other.prepare(
+      { to, amount: MOB },
+      { idempotencyKey: createIdempotencyKey(), inputs: [coins[1]!] },
+    );
     const { tx } = await transactionOf(other, equal.id);
     const visible = [...new Set(["lock", "payee", difference])].flatMap(paid.outputs);
     ledger.append([...visible, ...tx.prefix.outputs], keyImagesOf(tx.signature));

@@ -216,7 +216,7 @@ function compare(query: Query, payment: EarlierPayment): Repeat | undefined {
   const known = shares.filter((value) => value !== undefined);
   const isSameCall = order.isSweep ? entry !== undefined : isEqual;
   const mayReplace =
-    isRecentlyEqual && record !== undefined && retried !== undefined && !hasApproved(retried, id);
+    isRecentlyEqual && record !== undefined && retried !== undefined && isLater(record, retried);
   return {
     id,
     reason,
@@ -229,6 +229,11 @@ function compare(query: Query, payment: EarlierPayment): Repeat | undefined {
     rejectsKeyless: isRecentlyEqual || isInterrupted || (isForRequest && order.isAmountRequested === true),
     concernsOwnKey: isForRequest || mayReplace,
   };
+}
+
+/** Returns whether a payment was made after a key's first attempt. A saved call without a review's record has only its time. */
+function isLater({ id, createdAt }: PaymentSummary, retried: ReviewRecord): boolean {
+  return retried.firstBlock === undefined ? createdAt >= retried.startedAt : !hasApproved(retried, id);
 }
 
 /** Returns the latest evidence of when a payment landed, in Unix milliseconds. A block may have no timestamp, or an early one. */

@@ -4,6 +4,7 @@ import { keyImagesOf } from "@mobilecoin-ts/transaction";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { SdkError } from "../error.ts";
 import type { LedgerAccess } from "../network/ledger-access.ts";
+import { createIdempotencyKey } from "../payments/model/random-key.ts";
 import { MemoryLedger } from "../testing/memory-ledger.ts";
 import { listTransactions, readSigned } from "../testing/people.ts";
 import { openWallet } from "./open-wallet.ts";
@@ -144,7 +145,7 @@ describe("a payment", () => {
       data: { result: "TxFeeError" },
     });
     ledger.minimumFees = new Map([[0n, 1n]]);
-    const sent = await wallet.pay(payment);
+    const sent = await wallet.pay(payment, { idempotencyKey: createIdempotencyKey() });
     expect(sent.fee).toBe(10n ** 9n);
     expect(await sent.confirmed()).toBe(2n);
     expect(inputsOf(2)).toEqual(inputsOf(1));
@@ -167,7 +168,7 @@ describe("a payment", () => {
   test("selects other inputs if another device spends them first, and reports the transaction that landed", async () => {
     await using other = await openWallet({ account: alice, network: ledger });
     ledger.fates.push("forgotten");
-    const sent = await wallet.pay(payment);
+    const sent = await wallet.pay(payment, { idempotencyKey: createIdempotencyKey() });
     const forgotten = sent.txHash;
     await (await other.pay(payment)).confirmed();
     expect(await sent.confirmed(quickly)).toBe(3n);

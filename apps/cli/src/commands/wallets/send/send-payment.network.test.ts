@@ -425,9 +425,7 @@ describe("mobilecoin send", () => {
     ledger.fates.push("forgotten");
     await sweep(...KEY, "--no-wait");
     ledger.minimumFees = new Map([[0n, MOB]]);
-    await expect(sweep()).rejects.toThrow("an earlier payment of 9.9996 MOB");
-    expect(terminal.err.read()).not.toContain("waiting");
-    await expect(sweep("--idempotency-key", "other")).rejects.toMatchObject({
+    await expect(sweep()).rejects.toMatchObject({
       advice: expect.stringMatching(/^wait until/),
     });
     await expect(sweep(...KEY)).rejects.toMatchObject({

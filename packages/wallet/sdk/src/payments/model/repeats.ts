@@ -73,8 +73,8 @@ export interface RepeatCheck {
   readonly period?: RepeatPeriod | undefined;
   /** The ids of the repeats that a person has approved. It is undefined if no person has reviewed the payment. */
   readonly approved?: readonly string[] | undefined;
-  /** When the review listed the repeats, in Unix milliseconds. */
-  readonly reviewedAt?: number | undefined;
+  /** With `allowRepeat`, the review's time in Unix milliseconds. Orders with their own keys that had failed by then are approved too. */
+  readonly approvedAt?: number | undefined;
   /** Replaces the rule for the repeats that are not approved. */
   readonly rejects?: ((repeat: Repeat) => boolean) | undefined;
 }
@@ -97,7 +97,7 @@ export function markKeyless<Options extends CallerOptions & { readonly idempoten
   options: Options,
 ): Options {
   const hasKey = (options.idempotencyKey ?? undefined) !== undefined;
-  return hasKey ? options : { ...options, repeats: { isKeyless: true } };
+  return hasKey ? options : { ...options, repeats: options.repeats ?? { isKeyless: true } };
 }
 
 /** @internal Returns the repeats that stop a call. With an empty `approved`, they are the ones that its review warns about. */
