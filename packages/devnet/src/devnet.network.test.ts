@@ -220,9 +220,13 @@ describe("devnet", () => {
     await using others = await NetworkAccess.open(network.plan, 1);
     const payment = { to: devnetAccount(0).defaultSubaddress, amount: MOB };
     await (await (await walletOf(devnetAccount(1), others)).pay(payment)).confirmed();
-    expect(await (await (await walletOf(devnetAccount(1), network.ledger)).pay(payment)).confirmed()).toBe(
-      2n,
-    );
+    expect(
+      await (
+        await (
+          await walletOf(devnetAccount(1), network.ledger)
+        ).pay(payment, { idempotencyKey: createIdempotencyKey() })
+      ).confirmed(),
+    ).toBe(2n);
     expect(network.ledger.stores[0]?.blockCount()).toBe(1n);
   });
 

@@ -14,7 +14,7 @@ import {
 import { archiveBlockPath, encodeArchiveBlock, makeChildBlock } from "@mobilecoin-ts/ledger";
 import { openArchives } from "@mobilecoin-ts/ledger-store";
 import { fileDestination } from "@mobilecoin-ts/ledger-sync";
-import { openWallet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, openWallet } from "@mobilecoin-ts/sdk";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { describeFailure } from "../../../apps/cli/src/core/describe-failure.ts";
 import { runWords } from "../../../apps/cli/src/program.ts";
@@ -74,7 +74,9 @@ beforeAll(async () => {
   await payer.sync();
   for (let i = 0; i < 4; i++) {
     const to = devnetAccount(2).defaultSubaddress;
-    await (await payer.submit(await payer.prepare({ to, amount: 5n }))).confirmed();
+    await (
+      await payer.submit(await payer.prepare({ to, amount: 5n }, { idempotencyKey: createIdempotencyKey() }))
+    ).confirmed();
   }
   // The fastest node confirms first. The other nodes and their archives lag slightly.
   const hasPublished = (node: NodePlan) => existsSync(join(nodeArchiveFolder(node), archiveBlockPath(4n)));

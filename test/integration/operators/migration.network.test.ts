@@ -17,7 +17,7 @@ import {
   sigStructFile,
 } from "@mobilecoin-ts/devnet";
 import { convertLedgerToReference, copyOriginLedger, LedgerStore } from "@mobilecoin-ts/ledger-store";
-import { formatNetwork, openWallet, testnet } from "@mobilecoin-ts/sdk";
+import { createIdempotencyKey, formatNetwork, openWallet, testnet } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { ServiceUri } from "@mobilecoin-ts/wire";
 import { MobilecoindAPI } from "@mobilecoin-ts/wire/gen/mobilecoind_api_pb";
@@ -128,7 +128,10 @@ function runWith(environment: NodeJS.Dict<string>, words: readonly string[]) {
 /** Sends a payment and returns the index of its block. */
 async function pay(): Promise<bigint> {
   await using wallet = await openWallet({ account: devnetAccount(0), network: devnet.ledger });
-  const payment = await wallet.pay({ to: devnetAccount(1).defaultSubaddress, amount: 1n });
+  const payment = await wallet.pay(
+    { to: devnetAccount(1).defaultSubaddress, amount: 1n },
+    { idempotencyKey: createIdempotencyKey() },
+  );
   return await payment.confirmed();
 }
 

@@ -5,7 +5,7 @@ import { Code, createClient } from "@connectrpc/connect";
 import { AccountKey, encodePrintable } from "@mobilecoin-ts/account";
 import { StrictPhone } from "@mobilecoin-ts/fog/testing";
 import { sleep } from "@mobilecoin-ts/runtime";
-import { connectNetwork, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
+import { connectNetwork, createIdempotencyKey, localNetwork, openWallet } from "@mobilecoin-ts/sdk";
 import { grpcTransport } from "@mobilecoin-ts/service";
 import { FogLedgerWaitAPI } from "@mobilecoin-ts/wire/gen/block_wait_pb";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -45,7 +45,9 @@ async function pay(amount: bigint): Promise<bigint> {
   const account = devnetFogAccount(0, devnet.fog!.info);
   await using ledger = await NetworkAccess.open(devnet.plan);
   await using payer = await openWallet({ account: devnetAccount(0), network: ledger });
-  await (await payer.pay({ to: account.defaultSubaddress, amount })).confirmed({ pollInterval: 20 });
+  await (
+    await payer.pay({ to: account.defaultSubaddress, amount }, { idempotencyKey: createIdempotencyKey() })
+  ).confirmed({ pollInterval: 20 });
   await using payee = await openWallet({ account, network: ledger });
   await payee.sync();
   return payee.snapshot.balance().total;
@@ -189,7 +191,10 @@ test("apps pay over plain HTTP using the network's published description", async
   await using wallet = await openWallet({ account: devnetFogAccount(1, devnet.fog!.info), network: ledger });
   await wallet.sync();
   const before = wallet.snapshot.balance().total;
-  const payment = await wallet.pay({ to: wallet.address, amount: 1n });
+  const payment = await wallet.pay(
+    { to: wallet.address, amount: 1n },
+    { idempotencyKey: createIdempotencyKey() },
+  );
   await payment.confirmed({ pollInterval: 20 });
   await wallet.sync();
   expect(wallet.snapshot.balance().total).toBe(before - payment.fee!);
