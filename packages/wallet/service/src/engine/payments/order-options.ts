@@ -37,12 +37,17 @@ export function walletOrderOf(
       memos: memosOf(memo),
       ...(fee === undefined ? {} : { fee: fee.value }),
       ...(inputs === undefined ? {} : { inputs: inputs.map(publicKeyOf) }),
-      ...(order.spendSubaddress === undefined ? {} : { from: order.spendSubaddress }),
-      ...(order.changeSubaddress === undefined ? {} : { changeTo: order.changeSubaddress }),
+      ...chooseSubaddresses(order),
       ...(order.tombstoneBlock === undefined ? {} : { tombstoneBlock: order.tombstoneBlock }),
       ...(order.maxSpendableValue === undefined ? {} : { maxInputValue: order.maxSpendableValue }),
     },
   };
+}
+
+/** Returns the subaddress options. As in the reference, change returns to the spent subaddress by default. */
+function chooseSubaddresses({ spendSubaddress: from, changeSubaddress: changeTo }: ServiceOrder): PayOptions {
+  if (from !== undefined) return { from, changeTo: changeTo ?? from };
+  return changeTo === undefined ? {} : { changeTo };
 }
 
 function memosOf(memo: OrderMemo): "none" | MemoOptions {
