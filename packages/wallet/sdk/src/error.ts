@@ -362,18 +362,18 @@ export interface SdkErrorData {
    */
   readonly StoreDamaged: ErrorData;
   /**
-   * The stored account state is corrupt, belongs to a different account or ledger, or was written by a newer version.
-   * `data.reason` is `reverted` if the store has synced blocks that the network has since reverted, and `otherLedger` if
-   * it was synced with a different ledger.
-   * @remedy Open the wallet without the stored state.
+   * The stored account state is corrupt, belongs to a different account, ledger or Fog, or was written by a newer version.
+   * `data.reason` is `reverted` if the store has synced blocks that the network has since reverted, `otherLedger` if
+   * it was synced with a different ledger, and `otherFog` if its address names a different Fog.
+   * @remedy Check the network description. For `otherFog`, see `moveToFog`. Otherwise, open the wallet without the stored state.
    * @retryable no
    */
   readonly StoredState: ErrorData & {
     /**
-     * `reverted` if the network has reverted synced blocks, and `otherLedger` if the store was synced with a
-     * different ledger.
+     * `reverted` if the network has reverted synced blocks, `otherLedger` if the store was synced with a
+     * different ledger, and `otherFog` if its address names a different Fog.
      */
-    readonly reason?: "reverted" | "otherLedger";
+    readonly reason?: "reverted" | "otherLedger" | "otherFog";
   };
   /**
    * The local ledger belongs to a different chain than the network, or has blocks that no node has.

@@ -23,8 +23,8 @@ export interface StoredAccount {
 }
 
 interface DecodedAccount extends StoredAccount {
-  /** Whether `search` is known to come from the account's current Fog provider. It is not valid for any other. */
-  readonly isSameProvider: boolean;
+  /** Whether `search` comes from the account's current Fog provider. It is not valid for any other. */
+  readonly provider: "same" | "other" | "none";
 }
 
 interface Envelope extends StoredAccount {
@@ -136,7 +136,7 @@ export function encodeStoredAccount(account: AccountKey, stored: StoredAccount):
     ...stored,
     version: VERSION,
     addressHash: addressHashOf(account),
-    providerHash: providerHashOf(account),
+    providerHash: providerHashOf(account.fog),
     opened: seal(account, stored.txOuts),
   });
 }
@@ -184,7 +184,7 @@ export function decodeStoredAccount(account: AccountKey, bytes: Uint8Array): Dec
     const openings = unseal(account, opened, txOuts.length);
     return {
       ...rest,
-      isSameProvider: compareBytes(providerHash, providerHashOf(account)) === 0,
+      provider: compareProvider(providerHash, account),
       txOuts: txOuts.map((txOut, i) => ({ ...txOut, opened: openings[i] })),
     };
   } catch (cause) {
@@ -193,10 +193,24 @@ export function decodeStoredAccount(account: AccountKey, bytes: Uint8Array): Dec
   }
 }
 
+/**
+ * Returns whether a stored state records a Fog provider other than the account's.
+ *
+ * @throws FogError `StoredState`
+ */
+export function isStoredWithOtherFog(account: AccountKey, bytes: Uint8Array): boolean {
+  return decodeStoredAccount(account, bytes).provider === "other";
+}
+
 function addressHashOf(account: AccountKey): Uint8Array {
   return shortAddressHash(account.withFog(undefined).defaultSubaddress);
 }
 
-function providerHashOf({ fog }: AccountKey): Uint8Array {
+function compareProvider(hash: Uint8Array, { fog }: AccountKey): DecodedAccount["provider"] {
+  if (compareBytes(hash, providerHashOf(fog)) === 0) return "same";
+  return hash.length === 0 || compareBytes(hash, providerHashOf(undefined)) === 0 ? "none" : "other";
+}
+
+function providerHashOf(fog: FogInfo | undefined): Uint8Array {
   return blake2b256("mobilecoin-ts fog provider", fog === undefined ? NO_BYTES : providerCodec.encode(fog));
 }

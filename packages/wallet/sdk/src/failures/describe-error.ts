@@ -133,6 +133,8 @@ const BY_DETAIL: Readonly<Partial<Record<SdkErrorCode, Readonly<Record<string, s
     reverted: "The network was reset to an earlier state, so the wallet must sync from the start.",
     otherLedger:
       "This wallet last synced with a different network. Check the network setting, or sync from the start.",
+    otherFog:
+      "The network settings would change this wallet's address. Check the network setting, or check for an app update.",
   },
   InvalidGift: { otherAccount: "Only the sender can cancel this gift." },
   GiftUnavailable: {

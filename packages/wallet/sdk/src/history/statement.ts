@@ -64,7 +64,7 @@ export async function openStatement(wallet: StatementWallet, options: StatementO
   const { outputs } = wallet[INTERNALS];
   if (outputs.coverage.hasMissingRecords) {
     throw new RangeError(
-      "Fog is missing a payment to this account, so a statement would be incomplete: run a recovery scan, or use a ledger with --ledger-db",
+      "Fog is missing a payment to this account, or the account has moved to another Fog, so a statement could be incomplete: run a recovery scan, or use a ledger with --ledger-db",
     );
   }
   const { start, end } = await resolveRange(outputs, options);

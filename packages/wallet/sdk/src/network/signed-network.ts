@@ -128,7 +128,7 @@ export interface UpdatedNetworkOptions {
  * Operators use these updates to distribute new enclave identities and endpoints. An app should store the file and
  * apply it on every start.
  *
- * @param network The description that is built into the app.
+ * @param network The description that is built into the app. It must name the app's Fog, which a preset may not.
  * @param signedFile The contents of the downloaded file.
  * @param keys The pinned Ed25519 public keys, 32 bytes each. One of them must have signed the file.
  * @param options The time against which the file's expiry date is checked.
@@ -137,12 +137,13 @@ export interface UpdatedNetworkOptions {
  * @throws `NetworkNotTrusted` if no pinned key signed the file, it is for a different chain, or it has expired.
  * @example
  * ```ts
- * import { mainnet, updatedNetwork } from "@mobilecoin-ts/client";
+ * import { type Network, updatedNetwork } from "@mobilecoin-ts/client";
  *
+ * declare const builtIn: Network;
  * declare const signedFile: string;
  * declare const pinnedKey: Uint8Array;
  *
- * const network = updatedNetwork(mainnet, signedFile, [pinnedKey]);
+ * const network = updatedNetwork(builtIn, signedFile, [pinnedKey]);
  * ```
  */
 export function updatedNetwork(

@@ -133,10 +133,10 @@ export async function generateMnemonic(...extra: unknown[]): Promise<string> {
  * @throws Any error from the store.
  * @example
  * ```ts
- * import { mainnet, updatedNetwork } from "@mobilecoin-ts/client/react-native";
+ * import { type Network, updatedNetwork } from "@mobilecoin-ts/client/react-native";
  *
- * function loadNetwork(download: Promise<string>, key: Uint8Array) {
- *   const apply = (file?: string) => updatedNetwork(mainnet, file, [key], { store: "network" });
+ * function loadNetwork(builtIn: Network, download: Promise<string>, key: Uint8Array) {
+ *   const apply = (file?: string) => updatedNetwork(builtIn, file, [key], { store: "network" });
  *   return download.then(apply).catch(() => apply());
  * }
  * ```

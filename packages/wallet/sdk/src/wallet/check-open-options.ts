@@ -13,6 +13,7 @@ export const SHARED_OPEN_OPTIONS = {
   subaddresses: "list",
   gapLimit: "bigint",
   rescan: "boolean",
+  moveToFog: "object",
   history: "custom",
   tombstoneDistance: "bigint",
   verifyBlocks: "boolean",
@@ -51,7 +52,16 @@ export function checkOpenOptions<Options extends object>(
   const connect = read("connect");
   if (typeof connect === "object")
     checkOptions<object>("openWallet", Object(connect), CONNECT_OPTIONS, "`connect`");
+  const moveToFog = read("moveToFog");
+  if (typeof moveToFog === "object") requireFog(Object(moveToFog));
   return options;
+}
+
+function requireFog(fog: object): void {
+  const types = { reportUrl: "string", reportId: "string", authoritySpki: "bytes" } as const;
+  const checked = checkOptions<object>("openWallet", fog, types, "`moveToFog`");
+  if (Object.keys(types).some((name) => readField(checked, name) === undefined))
+    throw wrongType("openWallet", "moveToFog", "the `fog` of a network description", fog);
 }
 
 /** @throws TypeError unless `store` is undefined, a store, or a database's name for a remote wallet. */

@@ -11,7 +11,7 @@ import type { ConnectOptions } from "../connect/connect-options.ts";
 import { listUnknownFields, rejectExtraArguments } from "../known-fields.ts";
 import { isDevnet } from "../network/is-devnet.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
-import type { Network } from "../network/network.ts";
+import type { FogOfAddresses, Network } from "../network/network.ts";
 import { requireSameCopy } from "../package-copy.ts";
 import type { AccountKeys } from "../signing/account-keys.ts";
 import { localSigner, type TransactionSigner } from "../signing/transaction-signer.ts";
@@ -102,10 +102,19 @@ export interface OpenWalletOptions {
    */
   readonly firstBlock?: bigint;
   /**
-   * Discards the stored sync state, rescans, and binds the store to the current ledger. Stored payments are kept, so do
-   * not use this option to move a store to another network.
+   * Discards the stored sync state, rescans, and binds the store to the current ledger. If that is another ledger, such as a
+   * reset devnet's, it also binds the store to the current Fog. Stored payments are kept, so do not use this option to move
+   * a store to another network.
    */
   readonly rescan?: boolean;
+  /**
+   * The Fog to which the store may move. A store records the Fog in its address, and does not open with another unless this
+   * option equals it. Pass the `fog` of the description that is built into your app, so that no update can select another.
+   *
+   * A move changes the wallet's address, and Fog does not find payments to the old one. The coverage therefore has
+   * `hasMissingRecords` until `recover` has run. An operator who has lost Fog's root key needs a move too.
+   */
+  readonly moveToFog?: FogOfAddresses | undefined;
   /**
    * Where the wallet holds its spent outputs. With `"full"`, the default, they are in memory. With `"paged"`, they are
    * read from the store when needed, so that a long history does not make the wallet slower or larger. In that mode, use
@@ -202,6 +211,7 @@ const OPEN_OPTIONS: OptionTypes<OpenWalletOptions> = {
  * @throws `SpendKeyNeeded` if the account is view-only and the network does not serve blocks.
  * @throws `StoreUnavailable` if the store cannot be opened or read.
  * @throws `StoreDamaged` if the store has a corrupt record that cannot be rebuilt from the network.
+ * @throws `StoredState` if the store's address names another Fog. See `moveToFog`.
  * @throws `StoreTooNew` if a newer version of the SDK wrote the store.
  * @throws `TypeError` if `store` is missing outside a devnet, an option is unknown or has the wrong type, or a key,
  * connection or signer comes from another copy of the SDK.
@@ -320,6 +330,8 @@ async function openOnNetwork(
     scansInBackground: options.scansInBackground,
     logRecords: isMemoryStore(store) ? undefined : records,
     rescan,
+    hasDescription: description !== undefined,
+    moveToFog: options.moveToFog,
     access,
     tombstoneDistance: options.tombstoneDistance,
     softReservations: options.softReservations || options.spendsUnverified,

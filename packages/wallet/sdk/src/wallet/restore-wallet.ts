@@ -5,6 +5,7 @@ import { ACCOUNT_STATE, loadIssued, recordIdOf, VERIFIED_START } from "../accoun
 import { isDamagedState } from "../account/state/stored-state.ts";
 import { readFormerFogState } from "../migrations/account-state.ts";
 import type { FogAccess, LedgerAccess } from "../network/ledger-access.ts";
+import { bindFog, type FogBindingOptions } from "../sync/binding/fog-binding.ts";
 import { FoundOutputLog } from "../sync/fog/found-output-log.ts";
 import { openSource, type SourceOptions } from "../sync/open-source.ts";
 import { OpenWallet } from "./opened-wallet.ts";
@@ -12,7 +13,8 @@ import type { OpenedWalletOptions } from "./wallet-core.ts";
 
 export interface RestoreOptions
   extends Omit<OpenedWalletOptions, "access" | "source" | "foundLog" | "issued" | "damaged">,
-    Omit<SourceOptions, "stored" | "issued"> {
+    Omit<SourceOptions, "stored" | "issued" | "neededRecovery">,
+    Pick<FogBindingOptions, "hasDescription" | "moveToFog"> {
   readonly access: FogAccess | LedgerAccess;
   /** The kinds of records that were found damaged. Restoring adds to this set. */
   readonly damaged: Set<string>;
@@ -26,6 +28,7 @@ export interface RestoreOptions
  */
 export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet> {
   const { records, access, account, external } = options;
+  const neededRecovery = await bindFog(options);
   const isOverFog = "openAccount" in access && account instanceof AccountKey;
   // A view-only wallet adds Fog's unverified blocks to the state that a scan of verified blocks would continue.
   if ("openAccount" in access && !isOverFog && (await records.get(VERIFIED_START, "")) !== undefined)
@@ -41,7 +44,7 @@ export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet
     ? undefined
     : (own ?? (isOverFog ? await readFormerFogState(records) : undefined));
   const issued = { overFog, overLedger };
-  const source = await openStored({ ...options, issued }, stored);
+  const source = await openStored({ ...options, issued, neededRecovery }, stored);
   const foundLog = source.found && new FoundOutputLog(records, source.found);
   await (options.rescan ? foundLog?.discard() : foundLog?.restore());
   const wallet = new OpenWallet({ ...options, source, foundLog, issued });
@@ -50,7 +53,7 @@ export async function restoreWallet(options: RestoreOptions): Promise<OpenWallet
 }
 
 async function openStored(
-  options: RestoreOptions & Pick<SourceOptions, "issued">,
+  options: RestoreOptions & Pick<SourceOptions, "issued" | "neededRecovery">,
   stored: Uint8Array | undefined,
 ): Promise<AccountSource> {
   const { access, damaged, records, paging } = options;

@@ -118,7 +118,10 @@ describe.each(["a ledger", "Fog"])("a paged wallet over %s", (over) => {
         const { ledger, account, open, syncAndClose, countEntries } = await setUp();
         await syncAndClose();
         const moved = keys.withFog(ledger.reports.fogAt("insecure-fog://127.0.0.1:5"));
-        const wallet = await open({ account: by === "a recovery scan" ? account : moved });
+        const wallet = await open({
+          account: by === "a recovery scan" ? account : moved,
+          moveToFog: moved.fog,
+        });
         if (by === "a recovery scan") await wallet.recover();
         expect((await wallet.sync()).balance().total).toBe(10n * MOB);
         await wallet.close();

@@ -48,6 +48,12 @@ export async function readSyncedBlockCount(records: WalletRecords): Promise<bigi
   return highest;
 }
 
+/** Returns the number of recoveries that the store's wallets have completed. */
+export async function readRecoveryCount(records: WalletRecords): Promise<bigint> {
+  const stored = await records.get(RECOVERIES, "");
+  return stored === undefined ? 0n : recoveriesCodec.decode(stored).count;
+}
+
 /** Records a completed recovery, and returns a count that exceeds both `known` and every earlier result. */
 export async function countRecovery(records: WalletRecords, known: bigint): Promise<bigint> {
   let count = known + 1n;

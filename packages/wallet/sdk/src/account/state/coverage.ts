@@ -3,8 +3,8 @@ import type { BlockCount, BlockIndex } from "@mobilecoin-ts/transaction";
 /** Describes which of the account's incoming payments a snapshot covers. */
 export type Coverage = {
   /**
-   * Set if Fog has lost or withheld one of the account's records, so that the balance may be too low. A recovery scan
-   * that covers the payment clears it. Let the user start that scan: an automatic one shows Fog whose record it was.
+   * Set if Fog has lost or withheld one of the account's records, or the store has moved to another Fog, so that the balance
+   * may be too low. A recovery scan that covers the payment, or follows the move, clears it. Let the user start that scan: an automatic one shows Fog whose record it was.
    */
   readonly hasMissingRecords?: true;
 } & (

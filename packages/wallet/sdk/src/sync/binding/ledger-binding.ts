@@ -131,6 +131,19 @@ export class LedgerBinding {
   }
 }
 
+/** Returns whether the store is known to belong to another ledger than the network's. It never rejects. */
+export function isOfOtherLedger(
+  records: WalletRecords,
+  network: PaymentAccess | LedgerAccess,
+): Promise<boolean> {
+  const options = { records, network, reverts: undefined, rebinds: false, landmark: () => undefined };
+  return new LedgerBinding(options).check(undefined).then(
+    () => false,
+    // An unavailable network proves nothing.
+    (error: unknown) => error instanceof SdkError && error.is("StoredState"),
+  );
+}
+
 export function otherLedger(): SdkError {
   return new SdkError(
     "StoredState",

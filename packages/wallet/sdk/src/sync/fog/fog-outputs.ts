@@ -28,6 +28,7 @@ export class FogOutputs extends OwnedOutputs {
   #blockCount: BlockCount;
   #recoveredBlockCount: BlockCount;
   #recordGaps: FogSnapshot["recordGaps"] = [];
+  #hasMoved = false;
   #unqueried: readonly bigint[] = [];
   /** The key images, in hex, of outputs that were spent after the synced `blockCount`. */
   #spentSince: ReadonlySet<string> = new Set();
@@ -54,7 +55,7 @@ export class FogOutputs extends OwnedOutputs {
     const isComplete = this.#recordGaps.every(
       (gap) => firstBlock <= gap.startBlock && gap.endBlock <= blockCount,
     );
-    return isComplete ? scanned : { ...scanned, hasMissingRecords: true };
+    return isComplete && !this.#hasMoved ? scanned : { ...scanned, hasMissingRecords: true };
   }
 
   get state(): StoredState {
@@ -77,9 +78,11 @@ export class FogOutputs extends OwnedOutputs {
     this.revise();
   }
 
-  takeRecordGaps({ recordGaps }: FogSnapshot): void {
+  /** @param hasMoved Whether the store has moved to another Fog since the last recovery. */
+  takeRecordGaps({ recordGaps }: FogSnapshot, hasMoved: boolean): void {
     const { hasMissingRecords } = this.coverage;
     this.#recordGaps = recordGaps;
+    this.#hasMoved = hasMoved;
     if (this.coverage.hasMissingRecords !== hasMissingRecords) this.revise();
   }
 
