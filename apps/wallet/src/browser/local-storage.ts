@@ -7,6 +7,8 @@ export const STORAGE_KEYS = {
   network: "mobilecoin-wallet network",
   /** The last accepted `network.json` from the page's own server. Empty if that server has no such file. */
   servedNetwork: "mobilecoin-wallet served-network",
+  /** The Fog provider to which the user has agreed to switch, until the vault has recorded it. */
+  acceptedFog: "mobilecoin-wallet accepted-fog",
   /** The servers that the page may connect to in addition to the network's. */
   servers: "mobilecoin-wallet servers",
   /** The exchange rate source. */

@@ -1,6 +1,6 @@
 import { mainnet, type Network, testnet } from "@mobilecoin-ts/sdk/worker";
 import { STORAGE_KEYS } from "../browser/local-storage.ts";
-import { isSameFog, networkKind } from "../network/network-kind.ts";
+import { fogProviderOf, isSameFog, networkKind } from "../network/network-kind.ts";
 import { cachedServedNetwork, cacheServedNetwork, fetchServedNetwork } from "../network/served-network.ts";
 import { hasStoredVault } from "../vault/stored-vault.ts";
 
@@ -10,14 +10,14 @@ import { hasStoredVault } from "../vault/stored-vault.ts";
  */
 export type NetworkChoice = "served" | "mainnet" | "testnet" | { readonly file: string };
 
-/** A change of the network that the page's server describes, which needs the user's consent. */
+/** A change of the network or its Fog provider, which needs the user's consent. */
 export interface NetworkChange {
   readonly previous: Network;
   readonly next: Network;
   /** Whether the previous network relied on a gateway that no longer lists all of its servers. */
   readonly isPreviousCutOff: boolean;
-  /** Whether the previous network comes from a restored backup. */
-  readonly isRestored?: boolean;
+  /** The record that has the previous network. By default, it is the last description from the page's server. */
+  readonly source?: "backup" | "vault";
   /** Selects the new network from the next reload. */
   readonly accept: () => void | Promise<void>;
 }
@@ -66,11 +66,16 @@ async function loadServed() {
   return { served: fetched?.network === undefined ? (cached ?? fetched) : fetched, cached };
 }
 
-function resolveChange(previous: Network, next: Network, accept: () => void): NetworkResolution {
+function resolveChange(previous: Network, next: Network, select: () => void): NetworkResolution {
   if (!isSameChain(previous, next) || !isSameFog(previous, next)) {
+    const accept = () => {
+      select();
+      // The vault is still locked, and must not ask again.
+      if (isSameChain(previous, next)) localStorage.setItem(STORAGE_KEYS.acceptedFog, fogProviderOf(next));
+    };
     return { kind: "changed", previous, next, isPreviousCutOff: isCutOff(previous, next), accept };
   }
-  accept();
+  select();
   return { kind: "ready", network: next };
 }
 

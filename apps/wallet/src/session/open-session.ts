@@ -20,6 +20,7 @@ import { followRate } from "./exchange-rate.ts";
 import { openNotes } from "./notes.ts";
 import { needsRescan, OpenAccounts } from "./open-accounts.ts";
 import { isAnySpendRunning } from "./payments/spend-intents.ts";
+import { findAcceptedFog } from "./recorded-network.ts";
 import type { OpenAccount, Session } from "./session.ts";
 import { openSettings } from "./settings.ts";
 
@@ -106,6 +107,7 @@ export async function openSession({
     const opened = await vault.openWallet(account.id, {
       resyncCount,
       network,
+      moveToFog: await findAcceptedFog(vault, network),
       history: "paged",
       connect: {
         ...createConnectOptions(network),

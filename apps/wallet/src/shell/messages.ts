@@ -67,7 +67,10 @@ export const messages = defineMessages("shell", {
     nextKey: "New key fingerprint",
     accept: "Switch provider",
   },
-  restoredFog: "Your backup uses a different Fog provider",
+  otherFog: {
+    backup: "Your backup uses a different Fog provider",
+    vault: "Your wallet last used a different Fog provider",
+  },
   noFog: "None",
   customChain: (chainId: string) => `Custom network (chain ID “${chainId}”)`,
   cutOff: "This site no longer connects to your previous servers",

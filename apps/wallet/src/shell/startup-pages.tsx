@@ -54,7 +54,7 @@ export function NetworkUnknownPage() {
   );
 }
 
-export function NetworkChangedPage({ previous, next, isPreviousCutOff, isRestored, accept }: NetworkChange) {
+export function NetworkChangedPage({ previous, next, isPreviousCutOff, source, accept }: NetworkChange) {
   const isFogChange = isSameChain(previous, next);
   const text = isFogChange ? messages.fogChange : messages.networkChange;
   const describe = (network: Network) => {
@@ -64,7 +64,7 @@ export function NetworkChangedPage({ previous, next, isPreviousCutOff, isRestore
   const { isBusy, run, error } = useTask();
   const switchNetwork = () => void run(() => reloadPage({ prepare: accept }));
   return (
-    <StartPage hasLogo title={isRestored ? messages.restoredFog : text.title}>
+    <StartPage hasLogo title={source === undefined ? text.title : messages.otherFog[source]}>
       <p>{text.detail}</p>
       <Facts
         isText

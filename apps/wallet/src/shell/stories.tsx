@@ -70,7 +70,7 @@ export const stories = {
       previous={mainnet}
       next={{ ...testnet, chainId: mainnet.chainId }}
       isPreviousCutOff={false}
-      isRestored
+      source="backup"
       accept={() => {}}
     />
   ),

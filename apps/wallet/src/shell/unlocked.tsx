@@ -4,7 +4,7 @@ import { type Session, SessionProvider } from "../session/index.ts";
 import { Frame } from "./frame.tsx";
 
 export { openSession } from "../session/open-session.ts";
-export { recordNetwork } from "../session/restored-network.ts";
+export { recordNetwork } from "../session/recorded-network.ts";
 export { followDevnet } from "./follow-devnet.ts";
 
 export function renderWallet(session: Session): ComponentChild {

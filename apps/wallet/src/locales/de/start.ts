@@ -286,7 +286,10 @@ export const start: Pick<
       nextKey: "Neuer Fingerabdruck des Schlüssels",
       accept: "Anbieter wechseln",
     },
-    restoredFog: "Dein Backup verwendet einen anderen Fog-Anbieter",
+    otherFog: {
+      backup: "Dein Backup verwendet einen anderen Fog-Anbieter",
+      vault: "Deine Wallet hat zuletzt einen anderen Fog-Anbieter verwendet",
+    },
     noFog: "Keiner",
     cutOff: "Diese Website verbindet sich nicht mehr mit deinen bisherigen Servern",
     cutOffDetail:

@@ -289,7 +289,10 @@ export const start: Pick<
       nextKey: "Huella de la clave nueva",
       accept: "Cambiar de proveedor",
     },
-    restoredFog: "Tu copia de seguridad usa otro proveedor de Fog",
+    otherFog: {
+      backup: "Tu copia de seguridad usa otro proveedor de Fog",
+      vault: "Tu billetera usó otro proveedor de Fog la última vez",
+    },
     noFog: "Ninguno",
     cutOff: "Este sitio ya no se conecta a tus servidores anteriores",
     cutOffDetail:

@@ -289,7 +289,10 @@ export const start: Pick<
       nextKey: "Empreinte de la nouvelle clé",
       accept: "Changer de fournisseur",
     },
-    restoredFog: "Votre sauvegarde utilise un autre fournisseur Fog",
+    otherFog: {
+      backup: "Votre sauvegarde utilise un autre fournisseur Fog",
+      vault: "Votre portefeuille utilisait un autre fournisseur Fog",
+    },
     noFog: "Aucun",
     cutOff: "Ce site ne se connecte plus à vos anciens serveurs",
     cutOffDetail:

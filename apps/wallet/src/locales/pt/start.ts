@@ -281,7 +281,10 @@ export const start: Pick<
       nextKey: "Impressão digital da nova chave",
       accept: "Mudar de provedor",
     },
-    restoredFog: "Seu backup usa outro provedor Fog",
+    otherFog: {
+      backup: "Seu backup usa outro provedor Fog",
+      vault: "Sua carteira usou outro provedor Fog da última vez",
+    },
     noFog: "Nenhum",
     cutOff: "Este site não se conecta mais aos seus servidores anteriores",
     cutOffDetail:

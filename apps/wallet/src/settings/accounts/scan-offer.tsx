@@ -5,7 +5,7 @@ import { fogProviderOf } from "../../network/network-kind.ts";
 import { useAccount, useSession } from "../../session/index.ts";
 import { perAccount } from "../../session/per-account.ts";
 import { dismissedScansShape } from "../../vault/records/dismissed-scans.ts";
-import { openNetworkRecord, usedUnder } from "../../vault/records/network-record.ts";
+import { openNetworkRecord, type ProviderUse, usedUnder } from "../../vault/records/network-record.ts";
 import { VaultRecord } from "../../vault/records/vault-record.ts";
 import { messages } from "./messages.ts";
 import { RecoveryScan, scanReason } from "./recovery-scan.ts";
@@ -19,13 +19,27 @@ const useNetworkRecord = perAccount("scans", ({ vault, network }) =>
   openNetworkRecord(vault, network.chainId),
 );
 
+function useProviderUse(): ProviderUse {
+  const { network } = useSession();
+  const { id } = useAccount();
+  return usedUnder(useNetworkRecord()?.value.value.accounts.get(id), fogProviderOf(network));
+}
+
+/** Returns the explanation for a coverage with missing records, which a change of the provider causes too. */
+export function useMissingNotice(): { readonly title: string; readonly text: string } {
+  const text = messages.scan;
+  return useProviderUse().changes > 0n
+    ? { title: text.providerTitle, text: text.providerText }
+    : { title: text.missingTitle, text: text.missingText };
+}
+
 /** Offers a recovery scan if Fog may miss funds, and links to a scan whose result the user has not seen. */
 export function ScanOffer() {
-  const { network } = useSession();
   const account = useAccount();
   const { wallet } = account;
   const coverage = useCoverage();
-  const record = useNetworkRecord();
+  const use = useProviderUse();
+  const missing = useMissingNotice();
   const { status } = RecoveryScan.of(wallet).state.value;
   const text = messages.scan;
   if (status !== "idle") {
@@ -33,12 +47,11 @@ export function ScanOffer() {
   }
   if (coverage.hasMissingRecords) {
     return (
-      <Notice title={text.missingTitle} action={<LinkButton to={SCAN_PATH}>{text.offerAction}</LinkButton>}>
-        {text.missingText}
+      <Notice title={missing.title} action={<LinkButton to={SCAN_PATH}>{text.offerAction}</LinkButton>}>
+        {missing.text}
       </Notice>
     );
   }
-  const use = usedUnder(record?.value.value.accounts.get(account.id), fogProviderOf(network));
   const reason = scanReason(account, use);
   if (reason && coverage.kind === "fogOnly") {
     const isRestored = reason.kind === "restored";

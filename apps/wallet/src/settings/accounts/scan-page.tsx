@@ -10,6 +10,7 @@ import { ScanStartForm } from "../../sync/scan-start.tsx";
 import { messages } from "./messages.ts";
 import { MoveFunds } from "./move-funds.tsx";
 import { RecoveryScan } from "./recovery-scan.ts";
+import { useMissingNotice } from "./scan-offer.tsx";
 import { SubaddressSearch } from "./subaddress-search.tsx";
 import { useCoverage } from "./use-coverage.ts";
 import "./accounts.css";
@@ -68,6 +69,7 @@ function Recovery() {
   useEffect(() => scan.acknowledge(), [status]);
   const coverage = useCoverage();
   const text = messages.scan;
+  const missing = useMissingNotice();
   const chosen = scanStart?.chainId === network.chainId ? scanStart.firstBlock : undefined;
   const start = (firstBlock: bigint | undefined) => void scan.start(firstBlock).then(refresh);
   const scanAll = async () => {
@@ -89,10 +91,10 @@ function Recovery() {
         {coverage.hasMissingRecords ? (
           <Notice
             tone="warning"
-            title={text.missingTitle}
+            title={missing.title}
             action={<Button onClick={() => void run(scanAll)}>{text.start}</Button>}
           >
-            {text.missingText}
+            {missing.text}
             {error !== undefined && <p role="alert">{error}</p>}
           </Notice>
         ) : (

@@ -1,11 +1,26 @@
 import { mainnet, memoryStore, type Network, testnet } from "@mobilecoin-ts/sdk";
-import { expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { STORAGE_KEYS } from "../browser/local-storage.ts";
+import { fogProviderOf } from "../network/network-kind.ts";
 import { openNetworkRecord, recordProviderUse } from "../vault/records/network-record.ts";
 import { openTab } from "../vault/testing/open-tab.ts";
 import type { Vault } from "../vault/vault.ts";
-import { recordNetwork } from "./restored-network.ts";
+import { findAcceptedFog, recordNetwork } from "./recorded-network.ts";
 
 const OTHER_FOG = { ...mainnet, fog: testnet.fog! };
+
+beforeEach(() => {
+  const items = new Map<string, string>();
+  vi.stubGlobal("localStorage", {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: (key: string, value: string) => items.set(key, value),
+    removeItem: (key: string) => items.delete(key),
+  });
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+const acceptOnDevice = (network: Network) =>
+  localStorage.setItem(STORAGE_KEYS.acceptedFog, fogProviderOf(network));
 
 async function usedOn(network: Network, store = memoryStore()) {
   const vault = await openTab(store);
@@ -51,8 +66,22 @@ test.each([mainnet, testnet])("does not ask if the provider on $name is unchange
 
 test("notes a provider change that the user has already accepted on this device", async () => {
   const vault = await usedOn(mainnet);
+  acceptOnDevice(OTHER_FOG);
   expect(await recordNetwork(vault, OTHER_FOG)).toBeUndefined();
   expect(await hasChangedProvider(vault, OTHER_FOG)).toBe(true);
+
+  await (await recordNetwork(vault, mainnet))?.accept();
+  expect(await recordNetwork(vault, OTHER_FOG)).toMatchObject({ source: "vault" });
+});
+
+test("asks if a preset or a chosen network has another provider, and moves accounts only to the accepted one", async () => {
+  const vault = await usedOn(mainnet);
+  const change = await recordNetwork(vault, OTHER_FOG);
+  expect(change).toMatchObject({ previous: mainnet, next: OTHER_FOG, source: "vault" });
+  expect(await findAcceptedFog(vault, OTHER_FOG)).toBeUndefined();
+  await change?.accept();
+  expect(await findAcceptedFog(vault, OTHER_FOG)).toEqual(OTHER_FOG.fog);
+  expect(await findAcceptedFog(vault, mainnet)).toBeUndefined();
 });
 
 test.each([mainnet, testnet])(
@@ -71,5 +100,6 @@ test.each([false, true])("does not treat a cleared vault as restored (saved agai
   for (const name of await store.names("")) await store.update(name, () => undefined);
   await vault.write("notes", "lunch");
   if (isSaved) await vault.saveToStorage();
+  acceptOnDevice(mainnet);
   expect(await recordNetwork(vault, mainnet)).toBeUndefined();
 });
