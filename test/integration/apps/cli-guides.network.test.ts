@@ -32,19 +32,21 @@ test("the command-line guide's commands pay once, and print what it shows", asyn
   await using devnet = await createDevnet();
   using directory = mkdtempDisposableSync(join(tmpdir(), "cli-guide-"));
   const guide = readGuide("command-line.md");
-  // The last block needs a public network. `cli-wallet.network.test.ts` runs its commands against a stand-in.
-  const [first = "", pay = "", cancel = ""] = parseSteps(guide).map(({ commands }) => commands);
+  // The fourth block needs a public network. `cli-wallet.network.test.ts` runs its commands against a stand-in.
+  const [first = "", pay = "", cancel = "", , customers = ""] = parseSteps(guide).map(
+    ({ commands }) => commands,
+  );
 
   const statuses: (number | null)[] = [];
   let output = "";
-  for (const line of [first, pay, pay, cancel].join("").trim().split("\n")) {
+  for (const line of [first, pay, pay, cancel, customers].join("").trim().split("\n")) {
     const words = [...line.split(" ").slice(1), "--network", devnet.url, "--data-dir", directory.path];
     const { status, out, err } = await mobilecoinHere(words);
     statuses.push(status);
     output += `${out}${err}\n`;
   }
 
-  expect(statuses, output).toEqual([0, 0, 0, 0, 0, 0, 3]);
+  expect(statuses, output).toEqual([0, 0, 0, 0, 0, 0, 3, 0, 0]);
   expect(normalize(output), output).toEqual(expect.arrayContaining(listShownLines(guide)));
 });
 

@@ -306,7 +306,6 @@ test("a late scan start is reported, and does not outlast its command", async ()
   expect(err).toContain("before block 3 are not included");
   expect(await balance("bob")).toBe("11 MOB");
   expect(await run("account balance bob --since 3")).toEqual({ out: "11 MOB\n", err: "" });
-  expect((await run("account balance ann --since 3")).err).toMatch(/^note: --since has no effect.*\n$/);
 });
 
 test("a new account's statement notes skipped blocks only if the account existed in them", async () => {

@@ -93,7 +93,7 @@ test("a run that was paid without Fog does not continue over Fog", async () => {
   const phrase = join(directory, "phrase.txt");
   writeFileSync(phrase, `${"abandon ".repeat(11)}about`);
   await run("account", "import", "plain", "--file", phrase, "--no-fog");
-  await run("account", "import", "fogged", "--file", phrase);
+  await run("account", "import", "fogged", "--file", phrase, "--fog-only");
   for (const to of ["plain", "fogged"])
     await run("send", "--from", "devnet-0", "--to", to, "--amount", "2", "--idempotency-key", to);
   const file = join(directory, "mixed.csv");

@@ -231,7 +231,7 @@ describe("accounts with Fog", () => {
     // A gap limit would now search index 100 too, and the larger query would show Fog which index was paid.
     expect(await readAt(100n)).toBeUndefined();
 
-    await runInDataDir("account", "address", "fog-1", "--subaddress", "100");
+    await runInDataDir("account", "address", "fog-1", "--subaddress", "100", "--issued-earlier");
     expect(await readBalance("--subaddress", "100")).toEqual({ out: "1 MOB\n", err: "" });
 
     await (await payer.pay({ to: payer.address, amount: "1 MOB" }, { changeTo: 5000n })).confirmed();

@@ -53,11 +53,19 @@ export function ledgerDbOption(): Option {
   );
 }
 
+/** Returns `--fog-only`, which states that an imported account needs no recovery scan. */
+export function fogOnlyOption(): Option {
+  return new Option(
+    "--fog-only",
+    "state that the imported account has only ever been used with Fog, so that it needs no recovery scan; the statement is saved, and --since withdraws it",
+  ).conflicts(["since", "fog"]);
+}
+
 /** Returns `--since`, which sets the start of a scan. */
 export function sinceOption(): Option {
   return new Option(
     "--since <when>",
-    "for an account without Fog, when it was first paid: a month such as 2024-03, a block index, new (never), or all (unknown); an earlier start is saved, and a later one applies to one command",
+    "when an imported account or one without Fog was first paid, which limits its scan: a month such as 2024-03, a block index, new (never), or all (unknown); an earlier start is saved, and a later one applies to one command",
   ).argParser((text) => {
     if (/^20\d\d$/.test(text))
       throw new InvalidArgumentError(`Write ${text}-01 for the year, or 0${text} for the block index.`);

@@ -66,17 +66,35 @@ interface ListedAccount {
   readonly key: NamedAccount["key"] | undefined;
 }
 
-/** The contents of `<name>.network.json`, which binds an account to the network that it was added for. */
+/** The contents of `<name>.network.json`, which binds an account to its network, and describes how to scan it. */
 const accountNetwork = z.object({
-  chainId: z.string(),
+  /** Absent for an account that was added on a devnet, or whose key file was copied into the directory. */
+  chainId: z.string().optional(),
   firstBlock: z.string().regex(/^\d+$/).optional(),
   isNew: z.boolean().optional(),
+  recovery: z.enum(["pending", "fogOnly"]).optional(),
 });
+
+type AccountNetwork = z.infer<typeof accountNetwork>;
 
 interface ScanStart {
   readonly firstBlock?: bigint | undefined;
   /** Whether the keys were generated after `firstBlock`, so that no earlier block can contain a payment. */
   readonly isNew?: boolean | undefined;
+  /** For imported keys with Fog: whether they await a recovery scan, or have only been used with Fog. */
+  readonly recovery?: AccountNetwork["recovery"];
+}
+
+/** The facts that decide whether a Fog account needs a recovery scan. */
+interface Recovery {
+  /** Whether the account was created here or by the devnet, so that it has had its Fog address from the start. */
+  readonly isOwnAccount: boolean;
+  /** Whether the user has stated that the keys have only been used with Fog. */
+  readonly isFogOnly: boolean;
+  /** Whether no scan has finished since the import. A wallet store from before the import may have an older one. */
+  readonly isPending: boolean;
+  /** The start of the scan, if the user has stated it. */
+  readonly firstBlock: bigint | undefined;
 }
 
 interface AccountStoreOptions {
@@ -103,6 +121,11 @@ export class AccountStore {
   constructor(dataDir: string, options: AccountStoreOptions) {
     this.#options = options;
     this.#directory = join(dataDir, "accounts");
+  }
+
+  /** The flags to append to a suggested command. */
+  get suggestedFlags(): string {
+    return this.#options.suggestedFlags;
   }
 
   /** Returns the names of all accounts, with the funded accounts first. */
@@ -173,9 +196,14 @@ export class AccountStore {
     return { name, address, key: undefined };
   }
 
+  /** Returns the chain that an account was added for, or the command's chain if the account is not bound to one. */
+  findChainId(name: string): string {
+    return this.#readNetwork(name)?.chainId ?? this.#options.chainId;
+  }
+
   /** Checks that an account can send and receive on this network. @throws UserError if it was added for another one. */
   requireOnNetwork(name: string): void {
-    const chainId = this.#readNetwork(name)?.chainId ?? this.#options.chainId;
+    const chainId = this.findChainId(name);
     if (chainId === this.#options.chainId) return;
     throw new UserError(
       `the account "${name}" belongs to the network with chain id "${chainId}", but this command uses "${this.#options.chainId}"`,
@@ -197,21 +225,58 @@ export class AccountStore {
 
   /** Stores an account's first block, if it is earlier than the stored one. */
   lowerScanStart(name: string, firstBlock: bigint): void {
-    if (firstBlock < this.findScanStart(name))
-      this.#writeNetwork(name, { firstBlock, isNew: this.#readNetwork(name)?.isNew });
+    if (firstBlock < this.findScanStart(name)) this.#updateNetwork(name, { firstBlock: `${firstBlock}` });
   }
 
-  #writeNetwork(name: string, { firstBlock, isNew }: ScanStart): void {
+  /** Returns the facts that decide whether a Fog account needs a recovery scan. */
+  findRecovery(name: string): Recovery {
+    const { firstBlock, isNew, recovery } = this.#readNetwork(name) ?? {};
+    return {
+      isOwnAccount: isNew === true || !this.#files().has(name),
+      isFogOnly: recovery === "fogOnly",
+      isPending: recovery === "pending",
+      firstBlock: firstBlock === undefined ? undefined : BigInt(firstBlock),
+    };
+  }
+
+  /** Stores the user's statement that an account's keys have only been used with Fog. */
+  noteFogOnly(name: string): void {
+    if (!this.findRecovery(name).isOwnAccount) this.#updateNetwork(name, { recovery: "fogOnly" });
+  }
+
+  /** Stores that the user has requested a recovery scan, and its first block unless the stored one is earlier. */
+  noteRecoveryStart(name: string, firstBlock: bigint): void {
+    const { firstBlock: stored = firstBlock } = this.findRecovery(name);
+    const earliest = stored < firstBlock ? stored : firstBlock;
+    // A block index is valid on only one chain.
+    const chainId = this.#readNetwork(name)?.chainId ?? this.#boundChainId;
+    this.#updateNetwork(name, { chainId, firstBlock: `${earliest}`, recovery: "pending" });
+  }
+
+  /** Stores that a recovery scan has finished. */
+  noteRecovered(name: string): void {
+    try {
+      if (this.findRecovery(name).isPending) this.#updateNetwork(name, { recovery: undefined });
+    } catch {
+      // An account in a read-only directory stays usable, and its next command scans again.
+    }
+  }
+
+  /** The chain to bind an account to. A devnet binds none, because it also creates the first accounts of private networks. */
+  get #boundChainId(): string | undefined {
+    return this.#options.devnet === undefined ? this.#options.chainId : undefined;
+  }
+
+  #updateNetwork(name: string, changes: AccountNetwork): void {
+    this.#writeNetwork(name, { ...this.#readNetwork(name), ...changes });
+  }
+
+  #writeNetwork(name: string, settings: AccountNetwork): void {
     const path = join(this.#directory, `${name}.network.json`);
-    const text = JSON.stringify({
-      chainId: this.#options.chainId,
-      firstBlock: firstBlock?.toString(),
-      isNew,
-    });
-    writeFileAtomicallySync(path, text, { secret: true });
+    writeFileAtomicallySync(path, JSON.stringify(settings), { secret: true });
   }
 
-  #readNetwork(name: string): z.infer<typeof accountNetwork> | undefined {
+  #readNetwork(name: string): AccountNetwork | undefined {
     const path = join(this.#directory, `${name}.network.json`);
     if (!this.#files().has(name) || !pathExists(path)) return undefined;
     try {
@@ -283,28 +348,36 @@ export class AccountStore {
     this.requireFree(name);
     const key = accountKeyOfKeyFile(keyFile);
     const { devnet, readPassphrase } = this.#options;
-    if (devnet !== undefined && !wasEncrypted) this.#write(name, ".json", formatKeyFile(keyFile));
+    // A devnet always scans from block 0, so only a Fog account has settings there.
+    const settings = devnet === undefined || keyFile.fog !== undefined ? start : undefined;
+    if (devnet !== undefined && !wasEncrypted) this.#write(name, ".json", formatKeyFile(keyFile), settings);
     else
-      this.#write(name, ENCRYPTED_SUFFIX, encryptKeyFile(keyFile, await readPassphrase(name, true)), start);
+      this.#write(
+        name,
+        ENCRYPTED_SUFFIX,
+        encryptKeyFile(keyFile, await readPassphrase(name, true)),
+        settings,
+      );
     return { name, key };
   }
 
   /** Saves the view keys of an account on a Ledger device. @throws UserError if the name is invalid or in use. */
   addDevice(name: string, account: DeviceAccount, firstBlock?: bigint): NamedAccount {
-    this.#write(name, DEVICE_SUFFIX, formatDeviceAccount(account), { firstBlock });
+    const settings = this.#options.devnet === undefined ? { firstBlock } : undefined;
+    this.#write(name, DEVICE_SUFFIX, formatDeviceAccount(account), settings);
     return { name, ...account };
   }
 
-  #write(name: string, suffix: string, text: string, start: ScanStart = {}): void {
+  #write(name: string, suffix: string, text: string, start: ScanStart | undefined): void {
     this.requireFree(name);
-    const { devnet } = this.#options;
+    const chainId = this.#boundChainId;
     const path = join(this.#directory, name + suffix);
     const networkPath = join(this.#directory, `${name}.network.json`);
     try {
       mkdirSync(this.#directory, { recursive: true, mode: 0o700 });
       // The key file is written last, so that the account never exists with the settings of a deleted one.
-      if (devnet !== undefined) rmSync(networkPath, { force: true });
-      else this.#writeNetwork(name, start);
+      if (start === undefined) rmSync(networkPath, { force: true });
+      else this.#writeNetwork(name, { ...start, chainId, firstBlock: start.firstBlock?.toString() });
       if (writeFileAtomicallySync(path, text, { secret: true, exclusive: true })) return;
     } catch (cause) {
       if (existsSync(networkPath) && !this.#files().has(name)) rmSync(networkPath, { force: true });

@@ -2,7 +2,6 @@ import { abortable, reasonOf, systemClock, withTimeLimit } from "@mobilecoin-ts/
 import { type FogAccess, type LedgerAccess, type OpenWallet, SdkError } from "@mobilecoin-ts/sdk";
 import type { WalletOptions } from "../options/wallet-options.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { STANDARD_SUBADDRESSES } from "./subaddress-store.ts";
 import { formatWalletFlags } from "./suggested-flags.ts";
 
 const NODE_TIMEOUT_MS = 10_000;
@@ -12,9 +11,20 @@ export const INVOICE_NOTE =
   "note: a search cannot find the subaddresses of invoices; if a wallet service created invoices for this account, " +
   'see "Recovery from the phrase" in docs/wallet-service/invoices.md\n';
 
-/** Returns the first block that a wallet scans, or undefined if it skips no blocks. */
+/** Returns the first block that a wallet or its recovery scan has scanned, or undefined if it skips no blocks. */
 export function findFirstBlock({ snapshot: { coverage } }: OpenWallet): bigint | undefined {
-  return coverage.kind === "fromBlock" ? coverage.firstBlock : undefined;
+  return "firstBlock" in coverage && coverage.firstBlock > 0n ? coverage.firstBlock : undefined;
+}
+
+/**
+ * Returns whether a wallet's snapshot shows that its balance may lack funds.
+ *
+ * @param isNewAccount Whether the account is known not to have existed before the wallet's first block.
+ */
+export function hasGaps(wallet: OpenWallet, isNewAccount: boolean): boolean {
+  const { coverage, untrackedSubaddresses, unverified } = wallet.snapshot;
+  if (coverage.hasMissingRecords || untrackedSubaddresses.length > 0 || unverified.length > 0) return true;
+  return !isNewAccount && findFirstBlock(wallet) !== undefined;
 }
 
 /** Prints a warning if the account has funds at a subaddress whose index the wallet does not know. */
@@ -31,15 +41,6 @@ export function reportUnknownSubaddresses(
   );
 }
 
-/** Prints a warning if the account could miss payments to a subaddress after it is restored from its recovery phrase. */
-export function warnIfMissedAfterRestore(account: string, index: bigint, { err }: Terminal): void {
-  if (index < STANDARD_SUBADDRESSES.to) return;
-  err.write(
-    `warning: a restored account may miss payments to subaddress ${index}, so save this index with the recovery phrase; ` +
-      `after a restore, run "mobilecoin account address ${account} --subaddress ${index}"\n`,
-  );
-}
-
 /**
  * Prints a note if the wallet has skipped blocks that may contain its payments, and a warning if Fog has skipped a payment.
  *
@@ -53,8 +54,9 @@ export function reportSkippedBlocks(wallet: OpenWallet, isNewAccount: boolean, {
   }
   const firstBlock = findFirstBlock(wallet);
   if (firstBlock === undefined || isNewAccount) return;
+  const kind = wallet.coverage.kind === "recovered" ? " without Fog" : "";
   err.write(
-    `note: any funds and payments from before block ${firstBlock} are not included; to include them, use --since all\n`,
+    `note: any funds and payments${kind} from before block ${firstBlock} are not included; to include them, use --since all\n`,
   );
 }
 

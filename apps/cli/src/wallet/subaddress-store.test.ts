@@ -10,13 +10,21 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
+function createNext(notes: SubaddressStore, name: string | undefined): bigint {
+  const index = notes.findUnused(0n);
+  expect(notes.create(index, name)).toBe(true);
+  return index;
+}
+
 test("creates subaddresses sequentially and stores their names", () => {
   const notes = new SubaddressStore(join(directory, "alice"));
   expect(notes.list()).toEqual([]);
   notes.note(2n);
   notes.note(5_000_000n);
-  const indices = ["shop", undefined, "customer 17"].map((name) => notes.makeNext(name).index);
+  const indices = ["shop", undefined, "customer 17"].map((name) => createNext(notes, name));
   expect(indices).toEqual([1n, 3n, 4n]);
+  expect(notes.create(4n, "market")).toBe(false);
+  expect(notes.findUnused(4_999_999n)).toBe(5_000_001n);
   expect(new SubaddressStore(join(directory, "alice")).list()).toEqual([
     { index: 1n, name: "shop" },
     { index: 2n, name: undefined },
@@ -29,9 +37,9 @@ test("creates subaddresses sequentially and stores their names", () => {
 
 test("rejects duplicate names, invalid names and reserved indices", () => {
   const notes = new SubaddressStore(directory);
-  notes.makeNext("shop");
+  createNext(notes, "shop");
   for (const name of ["shop", "", "12", "a/b", " a", "a\nb", "x".repeat(65)]) {
-    expect(() => notes.makeNext(name)).toThrow(/already|not a valid/);
+    expect(() => createNext(notes, name)).toThrow(/already|not a valid/);
   }
   expect(notes.indices()).toEqual([1n]);
   expect(() => notes.find("market")).toThrow(
@@ -43,6 +51,6 @@ test("rejects duplicate names, invalid names and reserved indices", () => {
 test("does not reuse a subaddress whose file is corrupt", () => {
   const notes = new SubaddressStore(directory);
   writeFileSync(join(directory, "1.json"), "{");
-  expect(notes.makeNext("shop").index).toBe(2n);
+  expect(createNext(notes, "shop")).toBe(2n);
   expect(notes.list()[0]).toEqual({ index: 1n, name: undefined });
 });

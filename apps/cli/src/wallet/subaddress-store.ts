@@ -43,18 +43,22 @@ export class SubaddressStore {
     return this.indices().map((index) => ({ index, name: this.#nameOf(index) }));
   }
 
+  /** Returns the first index above `highest` that is not recorded. */
+  findUnused(highest: bigint): bigint {
+    const usedIndices = new Set(this.indices());
+    let index = highest + 1n;
+    while (usedIndices.has(index)) index++;
+    return index;
+  }
+
   /**
-   * Creates the first unused subaddress after the default one. Indices are assigned sequentially, so that
-   * `STANDARD_SUBADDRESSES` covers as many of them as possible.
+   * Records a new subaddress. Returns false if another command has recorded its index first.
    *
    * @throws UserError if the name is invalid or in use
    */
-  makeNext(name: string | undefined): StoredSubaddress {
-    this.#requireFree(name);
-    const usedIndices = new Set(this.indices());
-    for (let index = DEFAULT_SUBADDRESS + 1n; ; index++) {
-      if (!usedIndices.has(index) && this.#write(index, name)) return { index, name };
-    }
+  create(index: bigint, name: string | undefined): boolean {
+    this.requireFree(name);
+    return this.#write(index, name);
   }
 
   /** Records a subaddress that the user requested by index. */
@@ -84,7 +88,8 @@ export class SubaddressStore {
     });
   }
 
-  #requireFree(name: string | undefined): void {
+  /** Checks a name for a new subaddress. @throws UserError if the name is invalid or in use */
+  requireFree(name: string | undefined): void {
     if (name === undefined) return;
     if (!NAME.test(name) || name.trim() !== name) {
       throw new UserError(`"${name}" is not a valid subaddress name`, {

@@ -8,6 +8,7 @@ import {
   type LedgerAccess,
   memoryStore,
   type OpenWallet,
+  type OpenWalletOptions,
   openWallet,
   type Payment,
   SdkError,
@@ -18,12 +19,12 @@ import { fileStore } from "@mobilecoin-ts/sdk/files";
 import type { TokenSource } from "@mobilecoin-ts/sdk/internal/values";
 import { readStoredOutcome } from "@mobilecoin-ts/sdk/internal/values";
 import { INTERRUPTED, interruptible } from "../core/interruptible.ts";
-import type { WalletOptions } from "../options/wallet-options.ts";
 import { Progress } from "../terminal/progress.ts";
 import { printJson, type Terminal } from "../terminal/terminal.ts";
 import type { AccountStore, NamedAccount } from "./account-store.ts";
 import {
   findFirstBlock,
+  hasGaps,
   reportSkippedBlocks,
   reportStaleLedger,
   reportUnknownSubaddresses,
@@ -38,6 +39,7 @@ import {
   RepeatError,
   warnOfEarlierPayment,
 } from "./payment-failure.ts";
+import { type RecoveryOptions, recoverIfNeeded } from "./recovery-scan.ts";
 import { printResumeNote, type ResumeNote } from "./resume-note.ts";
 import { isReverted } from "./reverted.ts";
 import { describeScan, resolveScan } from "./scan-start.ts";
@@ -60,6 +62,10 @@ export interface WalletSession {
   readonly network: TokenSource;
   /** The directory of the account's store on this network, or undefined if the store is in memory. */
   readonly storeDirectory: string | undefined;
+  /** Whether the account still needs a recovery scan, so that funds that it received without Fog may be missing. */
+  readonly needsRecovery: boolean;
+  /** Returns whether the account may have funds that the wallet's balance lacks. The session reports the reason. */
+  readonly mayBeIncomplete: () => boolean;
   /** Aborts on Ctrl-C. */
   readonly signal: AbortSignal;
   /** Prints how to resume, then lets the wallet submit transactions, including the pending ones of earlier commands. */
@@ -68,8 +74,7 @@ export interface WalletSession {
   readonly describe: (payment: Payment) => string;
 }
 
-interface WalletSessionOptions extends WalletOptions {
-  readonly account: string;
+interface WalletSessionOptions extends RecoveryOptions {
   /** The number of subaddresses to search for funds whose subaddress is unknown. By default, none are searched. */
   readonly searchSubaddresses?: number | undefined;
   /**
@@ -149,7 +154,7 @@ export async function withWallet<T>(
         if (beforeSync === undefined || directory === undefined) return;
         await using opened = new AsyncDisposableStack();
         const store = opened.adopt(storeIn(directory, canSubmit), (store) => store.close());
-        const wallet = await openWallet({ ...readWalletOptions(), network: access, store });
+        const wallet = await openStored(directory, { ...readWalletOptions(), network: access, store });
         await beforeSync(opened.adopt(wallet, close), signal);
       };
       const likelyStore =
@@ -175,18 +180,20 @@ export async function withWallet<T>(
       const { since } = options;
       const open = async (network: LedgerAccess | FogAccess) => {
         const usesFogView = "openAccount" in network && (keys?.account ?? account.key) instanceof AccountKey;
-        if (usesFogView && since !== undefined)
-          terminal.err.write("note: --since has no effect, because the account syncs through Fog\n");
+        if (options.fogOnly && !usesFogView)
+          terminal.err.write("note: --fog-only has no effect, because this command scans the ledger\n");
         const plan =
           usesFogView || since === undefined ? undefined : await resolveScan({ network, since, signal });
         if (plan !== undefined) accounts.lowerScanStart(account.name, plan.firstBlock);
-        const wallet = await openWallet({
+        const wallet = await openStored(storeDirectory, {
           ...readWalletOptions(),
           network,
           store,
           ...(signer && { signer }),
           ...(plan && { firstBlock: plan.firstBlock }),
         });
+        const isNewAccount = () => accounts.wasCreatedSince(account.name, findFirstBlock(wallet) ?? 0n);
+        let needsRecovery = false;
         try {
           const start = findFirstBlock(wallet) ?? 0n;
           if ((downloadsBlocks || plan !== undefined) && wallet.blockCount === start) {
@@ -195,10 +202,11 @@ export async function withWallet<T>(
             if (start < scan.blockCount) terminal.err.write(`note: the scan ${describeScan(scan)}\n`);
           }
           await sync(wallet, terminal, signal);
+          if (usesFogView) needsRecovery = await recoverIfNeeded({ scope, wallet, network, options, signal });
           const count = options.searchSubaddresses;
           if (count !== undefined)
             await searchSubaddresses(scope, wallet, { name: account.name, count: BigInt(count), signal });
-          reportSkippedBlocks(wallet, accounts.wasCreatedSince(account.name, start), terminal);
+          reportSkippedBlocks(wallet, isNewAccount(), terminal);
           if (options.ledgerDb !== undefined) await reportStaleLedger(wallet, network, terminal, signal);
         } catch (error) {
           const failure = await explainStop(wallet, error);
@@ -211,6 +219,8 @@ export async function withWallet<T>(
           access: network,
           network: scope.network,
           storeDirectory,
+          needsRecovery,
+          mayBeIncomplete: () => needsRecovery || hasGaps(wallet, isNewAccount()),
           signal,
           approve: () => approve(signal),
           describe,
@@ -255,6 +265,22 @@ export async function withWallet<T>(
       }
     },
   );
+}
+
+/**
+ * Opens a wallet. A store's directory is named after the address, so only a copied one can have another Fog.
+ *
+ * @throws UserError for such a store, and any error from `openWallet`.
+ */
+function openStored(directory: string | undefined, options: OpenWalletOptions): Promise<OpenWallet> {
+  return openWallet(options).catch((error: unknown) => {
+    if (!(error instanceof SdkError && error.is("StoredState") && error.data.reason === "otherFog"))
+      throw error;
+    throw new UserError(`the wallet store in ${directory} belongs to an address with another Fog`, {
+      advice:
+        "to use that address, import the account with its earlier network description; to keep this one, move the store out of the data directory",
+    });
+  });
 }
 
 /**

@@ -11,13 +11,20 @@ import {
   statSync,
 } from "node:fs";
 import { join } from "node:path";
-import { type AccountKey, shortAddressHash, type ViewAccountKey } from "@mobilecoin-ts/account";
+import {
+  type AccountKey,
+  type PublicAddress,
+  shortAddressHash,
+  type ViewAccountKey,
+} from "@mobilecoin-ts/account";
 import { bytesToHex, hexToBytes } from "@mobilecoin-ts/crypto";
-import { readRevertId } from "@mobilecoin-ts/devnet/access";
+import { DEVNET_CHAIN_ID, readRevertId } from "@mobilecoin-ts/devnet/access";
 
 const WALLETS = "wallets";
 const DEVNET_STORE_NAME = /^[0-9a-f]{32}-[0-9a-f]{32}$/;
 const NETWORK_COPY_NAME = /^network-[0-9a-f]{64}\.json$/;
+const DEVNET_REMOVAL_NAME = new RegExp(`^removed-${DEVNET_CHAIN_ID}-[0-9a-f]{64}\\.json$`);
+const NETWORK_STORE_NAME = /^chain-(.*)-([0-9a-f]{32})$/;
 
 /**
  * Returns the directory of an account's wallet store on a devnet. The name is derived from the ledger's first output and
@@ -64,6 +71,22 @@ export function networkCopyPath(dataDir: string, name: string): string {
   return join(dataDir, WALLETS, `network-${hash("sha256", name)}.json`);
 }
 
+/** Returns the path of the record of a removed account. Its name depends on the address's keys, but not on its Fog. */
+export function removedAddressPath(dataDir: string, chainId: string, address: PublicAddress): string {
+  const keys = hash("sha256", bytesToHex(address.viewPublicKey) + bytesToHex(address.spendPublicKey));
+  return join(dataDir, WALLETS, `removed-${encodeURIComponent(chainId)}-${keys}.json`);
+}
+
+/** Returns the ids of the chains on which an address has a wallet store, excluding devnets. */
+export function listStoredChains(dataDir: string, address: PublicAddress): readonly string[] {
+  const parent = join(dataDir, WALLETS);
+  const id = bytesToHex(shortAddressHash(address));
+  return (existsSync(parent) ? readdirSync(parent) : []).flatMap((name) => {
+    const [, chainId = "", owner] = NETWORK_STORE_NAME.exec(name) ?? [];
+    return owner === id ? [decodeURIComponent(chainId)] : [];
+  });
+}
+
 /** Identifies the account by its address instead of its name, because a name can be reassigned to other keys. */
 function identifyAccount(account: AccountKey | ViewAccountKey): string {
   return bytesToHex(shortAddressHash(account.defaultSubaddress));
@@ -84,12 +107,12 @@ export function prepareStoreDirectory(directory: string): boolean {
   }
 }
 
-/** Deletes the devnet wallet stores and descriptions in a data directory. Any other files are left in place. */
+/** Deletes the devnet wallet stores, descriptions and removal records in a data directory. Any other files are left in place. */
 export function removeWalletStores(dataDir: string): void {
   const parent = join(dataDir, WALLETS);
   if (statSync(parent, { throwIfNoEntry: false })?.isDirectory() !== true) return;
   for (const name of readdirSync(parent)) {
-    if (DEVNET_STORE_NAME.test(name) || NETWORK_COPY_NAME.test(name))
+    if ([DEVNET_STORE_NAME, NETWORK_COPY_NAME, DEVNET_REMOVAL_NAME].some((kind) => kind.test(name)))
       rmSync(join(parent, name), { recursive: true });
   }
   if (readdirSync(parent).length === 0 && !lstatSync(parent).isSymbolicLink()) rmdirSync(parent);

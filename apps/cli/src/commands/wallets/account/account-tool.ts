@@ -1,6 +1,14 @@
 import { basename } from "node:path";
-import { generateMnemonic, type KeyFile, parseKeyFile, shortAddressHash } from "@mobilecoin-ts/account";
-import { bytesToHex } from "@mobilecoin-ts/crypto";
+import {
+  accountKeyOfKeyFile,
+  addressesEqual,
+  generateMnemonic,
+  type KeyFile,
+  type PublicAddress,
+  parseKeyFile,
+  shortAddressHash,
+} from "@mobilecoin-ts/account";
+import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
 import { DEVNET_TEST_PHRASE, devnetAccountName, readFogInfo } from "@mobilecoin-ts/devnet/access";
 import { readTextFile } from "@mobilecoin-ts/documents/files";
 import { UserError } from "@mobilecoin-ts/operations";
@@ -15,12 +23,20 @@ import { readPhraseOrKeyFile } from "../../../terminal/phrase-input.ts";
 import { printJson, printLine, printTable } from "../../../terminal/terminal.ts";
 import { hasAccountPassphrase } from "../../../wallet/account-passphrase.ts";
 import type { AccountStore, NamedAccount } from "../../../wallet/account-store.ts";
-import { findFirstBlock, warnIfMissedAfterRestore } from "../../../wallet/coverage.ts";
+import { canAsk } from "../../../wallet/confirmation.ts";
+import { findFirstBlock } from "../../../wallet/coverage.ts";
 import { isEncryptedKeyFile } from "../../../wallet/encrypted-key-file.ts";
+import {
+  describeFog,
+  forgetRemovedAddress,
+  requireEarlierAddress,
+} from "../../../wallet/removed-addresses.ts";
 import { describeScan, resolveScan } from "../../../wallet/scan-start.ts";
+import { requireRestorable, warnIfMissedAfterRestore } from "../../../wallet/subaddress-limit.ts";
 import { formatAccountFlags } from "../../../wallet/suggested-flags.ts";
 import { resolveScope, type WalletScope } from "../../../wallet/wallet-scope.ts";
 import { syncWallet, withWallet } from "../../../wallet/wallet-session.ts";
+import { createNextSubaddress } from "./next-subaddress.ts";
 import { codeOf, jsonOf, sorted, subaddressRows, textOf, totals, unspent } from "./subaddress-rows.ts";
 import { explainVerification } from "./verify-address.ts";
 
@@ -31,6 +47,9 @@ export interface NewOptions extends AccountOptions {
 
 export interface ImportOptions extends NewOptions, DeviceOptions {
   readonly since?: string | bigint;
+  readonly fogOnly?: boolean;
+  /** Whether the account may get another address than it had when it was removed. */
+  readonly moveFog?: boolean;
   readonly ledgerDevice?: boolean;
   readonly deviceFog?: boolean;
   readonly file?: string;
@@ -42,6 +61,9 @@ export interface SubaddressOptions extends WalletOptions {
   /** A subaddress index, or the name of an existing subaddress. */
   readonly subaddress?: string;
   readonly verify?: boolean;
+  /** Whether the subaddress was already handed out, so that it is added even if a restore would miss it. */
+  readonly issuedEarlier?: boolean;
+  readonly fogOnly?: boolean;
   readonly searchSubaddresses?: number;
 }
 
@@ -78,9 +100,24 @@ export class AccountTool {
     const imported = await (options.ledgerDevice === true
       ? this.#importDevice(store, name, options)
       : this.#importKeys(store, name, options));
+    const address = imported.key.defaultSubaddress;
+    forgetRemovedAddress(this.#scope, address);
     this.#print(`Imported the account "${name}".`);
-    this.#print(`Address: ${codeOf(imported.key.defaultSubaddress)}`);
+    this.#print(`Address: ${codeOf(address)}`);
+    this.#warnOfOtherAddresses(address);
     this.#warnOfKeyLocation(name);
+  }
+
+  /** Prints a warning for each account that has the keys of an imported address, but another Fog. */
+  #warnOfOtherAddresses(imported: PublicAddress): void {
+    const { accounts, terminal } = this.#scope;
+    for (const { name, address } of accounts.describeAll()) {
+      if (!equalBytes(address.spendPublicKey, imported.spendPublicKey)) continue;
+      if (addressesEqual(address, imported)) continue;
+      terminal.err.write(
+        `warning: the account "${name}" has the same keys but another address, with ${describeFog(address.fogReportUrl)}; keep it while anyone may pay that address\n`,
+      );
+    }
   }
 
   /** Prints the path of a new key file if it may guard real funds, but its directory looks disposable. */
@@ -103,6 +140,7 @@ export class AccountTool {
       });
     const firstBlock = await this.#planScan(options.since ?? (await this.#askForStart()));
     const key = await readViewKeys(terminal, options, index, options.deviceFog ? networkFog : undefined);
+    if (!options.moveFog && options.fog !== false) requireEarlierAddress(this.#scope, key.defaultSubaddress);
     return store.addDevice(name, { key, deviceAccountIndex: index }, firstBlock);
   }
 
@@ -117,18 +155,23 @@ export class AccountTool {
     const isEncrypted = isEncryptedKeyFile(text);
     const imported = readKeyFile(isEncrypted ? await store.decrypt(name, text) : text, accountIndex, file);
     // A key file specifies the account's address, but a recovery phrase does not.
-    const keyFile = text.includes("{") ? imported : this.#withFog(imported, options);
-    if (keyFile !== imported && options.since !== undefined) {
-      throw new UserError("--since applies only to an account without Fog", {
-        advice: "add --no-fog, or omit --since; nothing was changed",
+    const isPhrase = !text.includes("{");
+    const keyFile = isPhrase ? this.#withFog(imported, options) : imported;
+    if (isPhrase && !options.moveFog && options.fog !== false)
+      requireEarlierAddress(this.#scope, accountKeyOfKeyFile(keyFile).defaultSubaddress);
+    const usesFog = Boolean(keyFile.fog?.reportUrl);
+    if (options.fogOnly && !usesFog) {
+      throw new UserError("--fog-only applies only to an account with Fog", {
+        advice: "omit it, or select a network that has Fog with --network; nothing was changed",
         exitCode: 2,
       });
     }
     const firstBlock = await this.#planScan(options.since);
-    const account = await store.add(name, keyFile, { firstBlock }, isEncrypted);
-    if (keyFile !== imported) {
+    const recovery = options.fogOnly ? "fogOnly" : "pending";
+    const account = await store.add(name, keyFile, { firstBlock, ...(usesFog && { recovery }) }, isEncrypted);
+    if (keyFile !== imported && !options.fogOnly) {
       this.#scope.terminal.err.write(
-        "note: this account finds only payments to its Fog address; if the phrase comes from a wallet without Fog, import it with --no-fog; to see unmoved invoice funds too, add --no-fog to account balance\n",
+        "note: the first sync also scans the ledger, but later ones find only payments to this Fog address; if a wallet without Fog still uses the phrase, import it with --no-fog\n",
       );
     }
     return account;
@@ -151,17 +194,13 @@ export class AccountTool {
     const store = this.#scope.accounts;
     if (options.network !== undefined) store.requireOnNetwork(name);
     if (options.verify) this.#scope.terminal.err.write(`${explainVerification(await store.open(name))}\n`);
-    // Opening an encrypted key file authenticates its address.
-    if (hasAccountPassphrase(options.passphraseFile)) await store.open(name);
-    const { address: defaultAddress } = store.describe(name);
     const index = findSubaddress(store, name, options);
-    // Record the subaddress so that the wallet scans it from now on.
-    if (index !== undefined) {
-      store.subaddressesOf(name).note(index);
-      warnIfMissedAfterRestore(name, index, this.#scope.terminal);
-    }
+    if (options.issuedEarlier && index === undefined)
+      throw new UserError("--issued-earlier requires --subaddress", { advice: "add the index", exitCode: 2 });
     const publicAddress =
-      index === undefined ? defaultAddress : (await store.open(name)).key.subaddress(index);
+      index === undefined
+        ? await this.#readDefaultAddress(name, options)
+        : await this.#issue(name, index, options);
     const address = codeOf(publicAddress);
     const hash = bytesToHex(shortAddressHash(publicAddress));
     this.#show(options, { name, subaddressIndex: index, address, shortAddressHash: hash }, () =>
@@ -169,17 +208,47 @@ export class AccountTool {
     );
   }
 
+  /** Returns an account's default address. Warns if its key file is encrypted, and there is no passphrase to check it with. */
+  async #readDefaultAddress(name: string, options: AccountOptions): Promise<PublicAddress> {
+    const { accounts, terminal } = this.#scope;
+    // Opening an encrypted key file authenticates its address.
+    if (hasAccountPassphrase(options.passphraseFile) || canAsk(this.#scope, {})) await accounts.open(name);
+    const { address, key } = accounts.describe(name);
+    if (key === undefined)
+      terminal.err.write(
+        "warning: only the passphrase detects an edited key file; before you share this address, pass --passphrase-file or set MC_PASSWORD\n",
+      );
+    return address;
+  }
+
+  /** Records a subaddress, so that the wallet searches it from now on, and returns its address. */
+  async #issue(name: string, index: bigint, options: SubaddressOptions): Promise<PublicAddress> {
+    const { accounts, terminal } = this.#scope;
+    const account = await accounts.open(name);
+    if (!options.issuedEarlier) requireRestorable(accounts, account, index);
+    accounts.subaddressesOf(name).note(index);
+    warnIfMissedAfterRestore(account, index, terminal);
+    return account.key.subaddress(index);
+  }
+
   async makeSubaddress(
     name: string,
     subaddressName: string | undefined,
-    options: AccountOptions,
+    options: WalletOptions,
   ): Promise<void> {
-    const store = this.#scope.accounts;
-    if (options.network !== undefined) store.requireOnNetwork(name);
-    const { key } = await store.open(name);
-    const { index } = store.subaddressesOf(name).makeNext(subaddressName);
-    warnIfMissedAfterRestore(name, index, this.#scope.terminal);
-    const address = codeOf(key.subaddress(index));
+    const subaddresses = this.#scope.accounts.subaddressesOf(name);
+    // Check the name before a long sync.
+    subaddresses.requireFree(subaddressName);
+    const { index, account } = await withWallet(
+      this.#scope,
+      { account: name, ...options },
+      async (session) => ({
+        index: await createNextSubaddress(session, subaddresses, subaddressName),
+        account: session.account,
+      }),
+    );
+    warnIfMissedAfterRestore(account, index, this.#scope.terminal);
+    const address = codeOf(account.key.subaddress(index));
     this.#show(options, { name, subaddressIndex: index, subaddressName, address }, () => {
       const called = subaddressName === undefined ? "" : ` "${subaddressName}"`;
       this.#print(`Subaddress ${index}${called} of ${name}:`);
@@ -188,57 +257,72 @@ export class AccountTool {
   }
 
   async subaddresses(name: string, options: WalletOptions): Promise<void> {
-    await withWallet(this.#scope, { account: name, ...options }, async ({ wallet, account }) => {
-      const rows = subaddressRows(wallet.snapshot, account, this.#scope.accounts.subaddressesOf(name));
-      const subaddresses = rows.map(({ received, balances, ...row }) => ({
-        ...row,
-        received: jsonOf(received),
-        balances: jsonOf(balances),
-      }));
-      this.#show(
-        options,
-        { name, firstBlock: findFirstBlock(wallet), blockCount: wallet.blockCount, subaddresses },
-        () =>
-          this.#table([
-            ["SUBADDRESS", "NAME", "BALANCE", "RECEIVED", "ADDRESS"],
-            ...rows.map(({ index, name: called = "", address = "", received, balances }) => [
-              address === "" ? "" : `${index}`,
-              called,
-              textOf(balances, this.#scope.network),
-              textOf(received, this.#scope.network),
-              address,
+    await withWallet(
+      this.#scope,
+      { account: name, ...options },
+      async ({ wallet, account, mayBeIncomplete }) => {
+        const rows = subaddressRows(wallet.snapshot, account, this.#scope.accounts.subaddressesOf(name));
+        const subaddresses = rows.map(({ received, balances, ...row }) => ({
+          ...row,
+          received: jsonOf(received),
+          balances: jsonOf(balances),
+        }));
+        this.#show(
+          options,
+          {
+            name,
+            firstBlock: findFirstBlock(wallet),
+            blockCount: wallet.blockCount,
+            mayBeIncomplete: mayBeIncomplete() || undefined,
+            subaddresses,
+          },
+          () =>
+            this.#table([
+              ["SUBADDRESS", "NAME", "BALANCE", "RECEIVED", "ADDRESS"],
+              ...rows.map(({ index, name: called = "", address = "", received, balances }) => [
+                address === "" ? "" : `${index}`,
+                called,
+                textOf(balances, this.#scope.network),
+                textOf(received, this.#scope.network),
+                address,
+              ]),
             ]),
-          ]),
-      );
-    });
+        );
+      },
+    );
   }
 
   async balance(name: string, options: SubaddressOptions): Promise<void> {
-    await withWallet(this.#scope, { account: name, ...options }, async ({ wallet, signal }) => {
-      const index = findSubaddress(this.#scope.accounts, name, options);
-      if (index !== undefined) {
-        wallet.trackSubaddresses(index);
-        await syncWallet(wallet, { signal });
-      }
-      const { snapshot, blockCount } = wallet;
-      const { untrackedSubaddresses } = snapshot;
-      const balances = unspent(snapshot, index);
-      const unverified = totals(snapshot.unverified, index);
-      const result = {
-        name,
-        subaddressIndex: index,
-        firstBlock: findFirstBlock(wallet),
-        blockCount,
-        balances: jsonOf(balances),
-        ...(unverified.size > 0 && { unverified: jsonOf(unverified) }),
-        ...(untrackedSubaddresses.length > 0 && { untrackedSubaddresses }),
-      };
-      this.#show(options, result, () => {
-        if (balances.size === 0) this.#print(formatTokenAmount(0n));
-        for (const [tokenId, value] of sorted(balances))
-          this.#print(formatTokenAmount(value, tokenId, this.#scope.network));
-      });
-    });
+    await withWallet(
+      this.#scope,
+      { account: name, ...options },
+      async ({ wallet, mayBeIncomplete, signal }) => {
+        const index = findSubaddress(this.#scope.accounts, name, options);
+        if (index !== undefined) {
+          wallet.trackSubaddresses(index);
+          await syncWallet(wallet, { signal });
+        }
+        const { snapshot, blockCount } = wallet;
+        const { untrackedSubaddresses } = snapshot;
+        const balances = unspent(snapshot, index);
+        const unverified = totals(snapshot.unverified, index);
+        const result = {
+          name,
+          subaddressIndex: index,
+          firstBlock: findFirstBlock(wallet),
+          blockCount,
+          balances: jsonOf(balances),
+          mayBeIncomplete: mayBeIncomplete() || undefined,
+          ...(unverified.size > 0 && { unverified: jsonOf(unverified) }),
+          ...(untrackedSubaddresses.length > 0 && { untrackedSubaddresses }),
+        };
+        this.#show(options, result, () => {
+          if (balances.size === 0) this.#print(formatTokenAmount(0n));
+          for (const [tokenId, value] of sorted(balances))
+            this.#print(formatTokenAmount(value, tokenId, this.#scope.network));
+        });
+      },
+    );
   }
 
   #show({ json }: AccountOptions, value: unknown, text: () => void): void {
@@ -260,7 +344,7 @@ export class AccountTool {
     const { network, isDevnet, terminal } = this.#scope;
     if (since === undefined || isDevnet || !network?.fogLedger.length) return undefined;
     const plan = await resolveScan({ network, since });
-    terminal.err.write(`note: the account's first sync without Fog ${describeScan(plan)}\n`);
+    terminal.err.write(`note: the account's first scan ${describeScan(plan)}\n`);
     return plan.firstBlock;
   }
 

@@ -6,6 +6,7 @@ import {
   type AccountOptions,
   addAccountOptions,
   addWalletOptions,
+  fogOnlyOption,
   ledgerDbOption,
   sinceOption,
   type WalletOptions,
@@ -24,20 +25,32 @@ Only send, payout and cancel submit transactions.`;
 const IMPORT_HELP = `
 A recovery phrase gets an address with the network's Fog service, and a key file keeps its address. Without
 Fog, the first sync downloads every block unless you pass --since. On a devnet, it always starts at block 0.
+
+With Fog, the first sync also runs a recovery scan, which finds funds that the keys received without Fog. If
+that would download more than 50 MB, it needs --since or --fog-only, here or on account balance, and a terminal
+asks. Only send --all, account remove and a command with --since continue a finished scan to the latest block.
+
 For a Ledger device, only the view keys are stored, in accounts/NAME.ledger-device.json.`;
 
 const ADDRESS_HELP = `
-The default address needs no passphrase, but only the passphrase detects an edited key file. To check the
-address, supply the passphrase with --passphrase-file or $MC_PASSWORD.`;
+Only the passphrase detects an edited key file, so a terminal asks for it. A script without a passphrase gets
+the default address with a warning. A Fog account has only the subaddresses 0 to 99, and those that it has recorded.`;
 
 const BALANCE_HELP = `
 The wallet searches subaddresses 0 to 99, and those in accounts/NAME.subaddresses/. Without Fog, it also
-searches the 100 after each one that was paid. To add another, run: mobilecoin account address NAME --subaddress N
+searches the 100 after each one that was paid. To add another that you have handed out, run:
+mobilecoin account address NAME --subaddress N --issued-earlier
 
 JSON fields that mark an incomplete balance:
+  mayBeIncomplete        the account may have more funds; standard error has the reason and the remedy
   firstBlock             the blocks before this one were not scanned
   untrackedSubaddresses  the account was paid at subaddresses whose index is unknown
   unverified             the funds that a Ledger device has not checked yet`;
+
+const NEW_SUBADDRESS_HELP = `
+The command syncs the account, so pass its --network. It continues above the highest subaddress that was ever
+paid. After a restore, it can repeat a subaddress that was handed out but never paid. A Fog account has only
+the subaddresses 0 to 99, because a restore searches no others. For more, use the wallet service.`;
 
 const REMOVE_HELP = `
 The check syncs the account, so pass its --network. If you have forgotten the passphrase, pass both --offline
@@ -89,6 +102,11 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     .addOption(deviceEmulatorOption())
     .option("--no-fog", NO_FOG)
     .addOption(sinceOption())
+    .addOption(fogOnlyOption().conflicts("ledgerDevice"))
+    .option(
+      "--move-fog",
+      "accept another Fog, and so another address, than the account had when it was removed from this data directory",
+    )
     .option(
       "--index <n>",
       "account index within the recovery phrase (default: the file's index, or 0)",
@@ -117,6 +135,10 @@ export function addAccountCommands(program: Command, context: CommandContext): v
         "subaddress",
       ),
     )
+    .option(
+      "--issued-earlier",
+      "add a Fog account's subaddress from 100 on that you have already handed out, so that its payments are found",
+    )
     .addHelpText("after", ADDRESS_HELP)
     .addHelpText(
       "after",
@@ -131,6 +153,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
       "search this many subaddresses if the account was paid at an unknown one",
       parseWholeNumber(0, Number.MAX_SAFE_INTEGER),
     )
+    .addOption(fogOnlyOption())
     .addHelpText("after", BALANCE_HELP)
     .addHelpText(
       "after",
@@ -145,13 +168,14 @@ export function addAccountCommands(program: Command, context: CommandContext): v
       (await load(options)).subaddresses(name, options),
     );
 
-  addJsonOption(addAccountOptions(account.command("new-subaddress <name> [for]")))
+  addWalletOptions(account.command("new-subaddress <name> [for]"))
     .description("create and name an account's next subaddress, for example one per customer")
+    .addHelpText("after", NEW_SUBADDRESS_HELP)
     .addHelpText(
       "after",
       examples("mobilecoin account new-subaddress alice", "mobilecoin account new-subaddress alice shop"),
     )
-    .action(async (name: string, subaddress: string | undefined, options: AccountOptions) =>
+    .action(async (name: string, subaddress: string | undefined, options: WalletOptions) =>
       (await load(options)).makeSubaddress(name, subaddress, options),
     );
 

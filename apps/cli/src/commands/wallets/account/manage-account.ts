@@ -1,5 +1,6 @@
 /** Implements the `mobilecoin account` subcommands that reveal, re-encrypt or delete an account's keys. */
 
+import type { PublicAddress } from "@mobilecoin-ts/account";
 import { UserError } from "@mobilecoin-ts/operations";
 import { reasonOf } from "@mobilecoin-ts/runtime";
 import { INTERRUPTED } from "../../../core/interruptible.ts";
@@ -8,9 +9,11 @@ import { ask, confirm, isInteractive } from "../../../terminal/confirm.ts";
 import { printLine } from "../../../terminal/terminal.ts";
 import { readNewAccountPassphrase } from "../../../wallet/account-passphrase.ts";
 import { findFirstBlock } from "../../../wallet/coverage.ts";
+import { saveRemovedAddress } from "../../../wallet/removed-addresses.ts";
 import { formatWalletFlags } from "../../../wallet/suggested-flags.ts";
 import type { WalletScope } from "../../../wallet/wallet-scope.ts";
 import { syncWallet, withWallet } from "../../../wallet/wallet-session.ts";
+import { listStoredChains } from "../../../wallet/wallet-stores.ts";
 import { textOf, totals, unspent } from "./subaddress-rows.ts";
 
 export interface ShowPhraseOptions extends WalletOptions {
@@ -60,7 +63,7 @@ export async function showPhrase(
     terminal.err.write(
       `note: to restore this account, import the phrase with --index ${keyFile.accountIndex}\n`,
     );
-  if (keyFile.fog === undefined && scope.network?.fog !== undefined)
+  if (keyFile.fog === undefined)
     terminal.err.write("note: this account does not use Fog, so import the phrase with --no-fog\n");
 }
 
@@ -109,6 +112,7 @@ export async function removeAccount(scope: WalletScope, name: string, options: R
       advice: "resolve them, or add --force to remove it anyway",
     });
   }
+  recordAddress(scope, name);
   accounts.remove(name);
   printLine(terminal, `Removed the account "${name}".`);
   terminal.err.write(
@@ -116,17 +120,38 @@ export async function removeAccount(scope: WalletScope, name: string, options: R
   );
 }
 
+/** Records an account's address for a later import, on each chain on which the account was used. */
+function recordAddress({ accounts, dataDir, terminal }: WalletScope, name: string): void {
+  try {
+    const { address } = accounts.describe(name);
+    for (const chainId of new Set([accounts.findChainId(name), ...listStoredChains(dataDir, address)]))
+      saveRemovedAddress(dataDir, chainId, address);
+  } catch (error) {
+    terminal.err.write(
+      `note: a later import cannot check that it gets the same address: ${reasonOf(error)}\n`,
+    );
+  }
+}
+
 /** Returns the ways in which removing an account could lose funds. Reads the passphrase of an encrypted account. */
 async function findRisks(scope: WalletScope, name: string, options: RemoveOptions): Promise<string[]> {
   const { accounts } = scope;
+  let address: PublicAddress;
   try {
-    accounts.describe(name);
+    address = accounts.describe(name).address;
   } catch (error) {
     return [`${reasonOf(error)}; the file may still contain keys to funds`];
   }
   // This lets a user who has forgotten the passphrase import the recovery phrase under the same name.
   const keyFile = options.force && options.offline ? undefined : await accounts.openKeyFile(name);
   const risks = await describeFunds(scope, name, options);
+  // An account that is not bound to a network would otherwise look empty if --network is omitted.
+  for (const chainId of listStoredChains(scope.dataDir, address)) {
+    if (chainId !== scope.chainId)
+      risks.push(
+        `the account was also used on the network with chain id "${chainId}", which was not checked`,
+      );
+  }
   if (keyFile !== undefined && keyFile.kind !== "mnemonic")
     risks.push(
       `the account has no recovery phrase; only a copy of ${accounts.requireKeyFile(name)} can restore it`,
@@ -139,33 +164,40 @@ async function describeFunds(scope: WalletScope, name: string, options: RemoveOp
   const unchecked = "the account may have funds or pending payments, which were not checked";
   if (options.offline) return [unchecked];
   try {
-    return await withWallet(scope, { ...options, account: name }, async ({ wallet, access, signal }) => {
-      const { blockCount } = await access.networkState({ signal });
-      if (wallet.blockCount < blockCount) await syncWallet(wallet, { signal });
-      const { snapshot, openPayments } = wallet;
-      const risks: string[] = [];
-      const [funds, unverified] = [unspent(snapshot), totals(snapshot.unverified)];
-      if (funds.size > 0) risks.push(`the account still holds ${textOf(funds, scope.network)}`);
-      if (unverified.size > 0)
-        risks.push(`the account received ${textOf(unverified, scope.network)} that may be unspent`);
-      if (snapshot.untrackedSubaddresses.length > 0)
-        risks.push("the account may have funds at subaddresses that it does not track");
-      const firstBlock = findFirstBlock(wallet);
-      if (firstBlock !== undefined)
-        risks.push(
-          `the blocks before ${firstBlock} were not scanned; to check them, use "mobilecoin account balance ${name} --since all${formatWalletFlags(options)}"`,
-        );
-      if (wallet.blockCount < blockCount)
-        risks.push(
-          `only ${wallet.blockCount} of the network's ${blockCount} blocks were scanned, so the account may have newer funds`,
-        );
-      if (snapshot.coverage.hasMissingRecords) risks.push("Fog is missing a payment to the account");
-      if (openPayments.length > 0)
-        risks.push(
-          `the account has pending payments (${openPayments.length}), which you can no longer finish or cancel without it`,
-        );
-      return risks;
-    });
+    return await withWallet(
+      scope,
+      { ...options, account: name, recoveryScan: "current" },
+      async (session) => {
+        const { wallet, access, signal } = session;
+        const { blockCount } = await access.networkState({ signal });
+        if (wallet.blockCount < blockCount) await syncWallet(wallet, { signal });
+        const { snapshot, openPayments } = wallet;
+        const risks: string[] = [];
+        const [funds, unverified] = [unspent(snapshot), totals(snapshot.unverified)];
+        if (funds.size > 0) risks.push(`the account still holds ${textOf(funds, scope.network)}`);
+        if (unverified.size > 0)
+          risks.push(`the account received ${textOf(unverified, scope.network)} that may be unspent`);
+        if (snapshot.untrackedSubaddresses.length > 0)
+          risks.push("the account may have funds at subaddresses that it does not track");
+        if (session.needsRecovery)
+          risks.push("the account may have funds that only a recovery scan can find");
+        const firstBlock = findFirstBlock(wallet);
+        if (firstBlock !== undefined)
+          risks.push(
+            `the blocks before ${firstBlock} were not scanned; to check them, use "mobilecoin account balance ${name} --since all${formatWalletFlags(options)}"`,
+          );
+        if (wallet.blockCount < blockCount)
+          risks.push(
+            `only ${wallet.blockCount} of the network's ${blockCount} blocks were scanned, so the account may have newer funds`,
+          );
+        if (snapshot.coverage.hasMissingRecords) risks.push("Fog is missing a payment to the account");
+        if (openPayments.length > 0)
+          risks.push(
+            `the account has pending payments (${openPayments.length}), which you can no longer finish or cancel without it`,
+          );
+        return risks;
+      },
+    );
   } catch (error) {
     if (error instanceof UserError && error.exitCode === INTERRUPTED) throw error;
     return [`${unchecked}: ${reasonOf(error)}`];

@@ -52,7 +52,8 @@ export async function cancelPayment(context: CommandContext, options: CancelOpti
     stop = await stopPayment(scope, wallet, request, signal);
     if (stop.action === "declined") throw new UserError("the cancellation was not confirmed");
   };
-  const payment = await withWallet(scope, { ...options, account, sending, beforeSync }, async (session) => {
+  const sessionOptions = { ...options, account, sending, beforeSync, recoveryScan: "skip" } as const;
+  const payment = await withWallet(scope, sessionOptions, async (session) => {
     try {
       return await finishCancelling(terminal, session, stop, request);
     } finally {

@@ -39,6 +39,7 @@ JSON output:
   outcome           paid, unknown (it may still complete), or unpaid (a command with its key can still pay)
   idempotencyKey    the key with which to repeat the command
   alreadyPaid       whether an earlier command made the payment; fee and txHash are absent if its store was lost
+  mayBeIncomplete   with --all, true if the account may have funds that the command has not found
   earlierPaymentId  after a rejected repeat, the key with which this command would resume the earlier payment
 
 A failed payment prints only its outcome and key. An error before the wallet has synced prints no JSON, and

@@ -3,7 +3,7 @@ import { UserError } from "@mobilecoin-ts/operations";
 import { INTERRUPTED } from "../../../core/interruptible.ts";
 import type { Terminal } from "../../../terminal/terminal.ts";
 import type { AccountStore } from "../../../wallet/account-store.ts";
-import { warnIfMissedAfterRestore } from "../../../wallet/coverage.ts";
+import { requireRestorable, warnIfMissedAfterRestore } from "../../../wallet/subaddress-limit.ts";
 import { STANDARD_SUBADDRESSES } from "../../../wallet/subaddress-store.ts";
 
 /** A payment recipient. If it was parsed from a payment request, it includes the request's details. */
@@ -21,7 +21,7 @@ export interface Recipient {
  * an address code, a payment request code, or a `mob:` URI for either kind of code. It records a local account's
  * subaddress if that account would not search it otherwise.
  *
- * @throws UserError if the text is not a payable recipient.
+ * @throws UserError if the text is not a payable recipient, or names a subaddress that a restore would miss.
  */
 export async function readRecipient(
   text: string,
@@ -32,7 +32,7 @@ export async function readRecipient(
   if (store.names().includes(name)) {
     store.requireOnNetwork(name);
     const index = subaddress === undefined ? undefined : store.subaddressesOf(name).find(subaddress);
-    const { key } = await store.open(name).catch((cause: unknown) => {
+    const account = await store.open(name).catch((cause: unknown) => {
       if (cause instanceof UserError && cause.exitCode === INTERRUPTED) throw cause;
       throw new UserError(`cannot verify the address of the recipient "${name}"`, {
         cause,
@@ -41,9 +41,11 @@ export async function readRecipient(
       });
     });
     if (index !== undefined && index >= STANDARD_SUBADDRESSES.to) {
+      requireRestorable(store, account, index);
       store.subaddressesOf(name).note(index);
-      warnIfMissedAfterRestore(name, index, terminal);
+      warnIfMissedAfterRestore(account, index, terminal);
     }
+    const { key } = account;
     return {
       address: index === undefined ? key.defaultSubaddress : key.subaddress(index),
       amount: undefined,

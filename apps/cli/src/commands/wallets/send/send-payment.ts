@@ -96,7 +96,12 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
 
   await withWallet(
     scope,
-    { ...options, account, sending: { idempotencyKey, interruptAdvice, resume } },
+    {
+      ...options,
+      account,
+      sending: { idempotencyKey, interruptAdvice, resume },
+      recoveryScan: amount === "all" ? "current" : undefined,
+    },
     async (session) => {
       const { wallet, signal } = session;
       // The SDK rejects this too, but only after the review. `withWallet` adds the advice.
@@ -105,6 +110,7 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       const isKeyless = requested.isNewKey || (await wallet[INTERNALS].isKeyless(idempotencyKey));
       const order = { ...requested, isKeyless };
       const waiting = { signal, onRetry: retryReporter(terminal, tokenId, network) };
+      const mayLeaveFunds = amount === "all" && session.mayBeIncomplete();
       const syncedBlocks = wallet.blockCount;
       const fail = async (cause: unknown): Promise<never> => {
         if (cause === signal.reason) throw cause;
@@ -134,7 +140,11 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
         // The transaction may have been rebuilt while the command waited.
         payment = await readPayment();
         const result = { payment, blockIndex, alreadyPaid };
-        if (options.json) printJson(terminal, await resultJson(wallet, result));
+        if (options.json)
+          printJson(terminal, {
+            ...(await resultJson(wallet, result)),
+            mayBeIncomplete: mayLeaveFunds || undefined,
+          });
         else printResult(terminal, result, network);
         if (!options.json && blockIndex === undefined)
           terminal.err.write(
@@ -151,6 +161,10 @@ export async function sendPayment(context: CommandContext, options: SendOptions)
       const { total } = wallet.snapshot.balance(tokenId);
       if (sweepBlock !== undefined && !isBehind() && total > 0n)
         terminal.err.write(`note: ${formatTokenAmount(total, tokenId, network)} remains in the account\n`);
+      if (mayLeaveFunds && session.mayBeIncomplete())
+        terminal.err.write(
+          "warning: --all covers only the funds that were found, so the account may not be empty\n",
+        );
     },
   );
 }

@@ -92,6 +92,14 @@ export async function sweepBalance(
     if (outcome !== "unpaid") return fail(error);
     if (error.code === "InsufficientFunds" && error.data.amount === 0n) {
       const kept = options.reserve === undefined ? "" : " and the reserve";
+      if (session.mayBeIncomplete()) {
+        throw new UserError(
+          `the balance of "${account.name}" may be incomplete, and the funds that were found do not cover the fee${kept}`,
+          {
+            advice: `${NOT_SENT}; to find any other funds, follow the advice of: mobilecoin account balance ${account.name}${order.suggestedFlags}`,
+          },
+        );
+      }
       throw new UserError(`the account "${account.name}" has nothing to send after the fee${kept}`, {
         advice: `${NOT_SENT}; list the earlier payments with: ${history}`,
       });
