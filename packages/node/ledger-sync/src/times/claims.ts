@@ -42,6 +42,12 @@ export function findMajority(claims: readonly Claim[], archiveCount: number): Cl
   return findMedian(claims.filter((claim) => countSupport(claim, claims) >= countMajority(archiveCount)));
 }
 
+/** Returns a claim that another one supports. Times that are ahead of the clock need a majority, so they do not count. */
+export function findAgreed(claims: readonly Claim[]): Claim | undefined {
+  const plausible = claims.filter(({ signedAt }) => !isAhead(signedAt));
+  return findMedian(plausible.filter((claim) => countSupport(claim, plausible) > 1));
+}
+
 /** Returns whether a time ahead of the clock could still gain a majority if `pending` more archives responded. */
 export function mayOutvoteClock(claims: readonly Claim[], archiveCount: number, pending: number): boolean {
   const counts = claims

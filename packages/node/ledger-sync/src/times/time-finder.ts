@@ -2,7 +2,8 @@
  * A signature does not cover its time, so a time is only an archive's claim. A claim that is close to the preceding block's
  * time is accepted without a request, unless it is recent and looks slow. Any other block starts a bounded search of the
  * archives. A claim that is ahead of the clock is ignored, unless the finder trusts a majority of the archives over the
- * clock. The finder stores nothing, so it works with or without a ledger.
+ * clock. A slow archive is awaited only while the others have not decided the time. The finder stores nothing, so it works
+ * with or without a ledger.
  */
 import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { ArchiveSourceOptions, ContentsSource } from "../sources/contents-source.ts";
@@ -11,12 +12,14 @@ import {
   type Claim,
   decodeClaim,
   dropIfAhead,
+  findAgreed,
   findMajority,
   findMedian,
   isAhead,
   mayOutvoteClock,
   readSeconds,
 } from "./claims.ts";
+import { OpenRequests } from "./open-requests.ts";
 import { type BlockCopy, FILE_BLOCKS, SignatureReader } from "./signature-reader.ts";
 
 /** The largest difference between two times that confirm each other. */
@@ -30,7 +33,9 @@ const WAIT_MS = 10_000;
 /** How long it waits instead if those archives could still outvote the clock. */
 const VOTE_WAIT_MS = 30_000;
 const RETRY_MS = 500;
-/** How long searches do not wait again for an archive that has exceeded `WAIT_MS`. */
+/** The response time above which an archive is slow, so that a search turns to the others. */
+const SLOW_MS = 1_000;
+/** How long searches do not wait again for an archive that is slow or has exceeded `WAIT_MS`. */
 const NO_WAIT_MS = 300_000;
 /** The interval between requests to a failing archive for which no search is waiting. */
 const FAILED_RETRY_MS = 30_000;
@@ -56,12 +61,14 @@ export interface TimeOptions {
 
 /** Finds the times of one sequence of blocks. Concurrent long scans each need their own finder. */
 export class TimeFinder {
-  /** The archives, starting with those that most recently supplied a time. */
+  /** The archives, starting with those that most recently supplied a time, and ending with those that were late. */
   #readers: readonly SignatureReader[];
   readonly #clock: Clock;
   readonly #trustsMajority: boolean;
   /** The archives that have exceeded `WAIT_MS`, each with the block that it lacked. */
   readonly #overdue = new Map<SignatureReader, { block: BlockCopy; until: number }>();
+  /** The slow archives for which a vote has waited in vain, each with the time until which it is not awaited again. */
+  readonly #slowUntil = new Map<SignatureReader, number>();
   /** The number of consecutive blocks without a time. */
   #misses = 0;
   /** The last searched block for which a claim was ahead of the clock. */
@@ -109,9 +116,8 @@ export class TimeFinder {
         // A jump in time is usually a pause of the network, after which the downloaded times are usable again.
         const isUnusable = wasReplaced || this.#readCandidate(block) === undefined;
         if (isUnusable && earlier !== undefined && this.#misses === 0 && !replacements.has(index)) {
-          const reader = this.#readers.find(({ failedAt }) => failedAt === undefined);
           // The first block of a gap shows which archive has signed it.
-          replacements = (await reader?.read(wasReplaced ? gap : [block], signal)) ?? replacements;
+          replacements = (await this.#readFromFirst(wasReplaced ? gap : [block], signal)) ?? replacements;
           found = acceptIfClose(replacements.get(index), earlier);
         }
 
@@ -153,25 +159,75 @@ export class TimeFinder {
     return found !== undefined && isClose(found.signedAt, this.#readCandidate(copy)?.signedAt);
   }
 
-  /** Returns the median of the working archives' claims if it is later than `claim`, and otherwise `claim`. */
-  async #outvote(block: BlockCopy, claim: Claim, signal: AbortSignal): Promise<Claim> {
-    await this.#recheckOverdue(signal);
-    const claims: Claim[] = [];
-    let pending = this.#readers.filter((reader) => !this.#hasJustFailed(reader));
-    for (const deadline = this.#clock.now() + WAIT_MS; ; await this.#clock.sleep(RETRY_MS, signal)) {
-      const copies = await Promise.all(pending.map((reader) => reader.read([block], signal)));
-      claims.push(...copies.flatMap((copy) => this.#readCandidate(copy.get(block.index)) ?? []));
-      pending = pending.filter((reader, i) => copies[i]?.size === 0 && !this.#isOverdue(reader));
-      if (claims.length > 1 || pending.length === 0) break;
-      if (this.#clock.now() >= deadline) this.#markOverdue(pending, block);
-    }
+  /** Returns the copies of the first working archive, or undefined if all archives are failing. */
+  async #readFromFirst(blocks: readonly BlockCopy[], signal: AbortSignal) {
+    const reader = this.#readers.find(({ failedAt }) => failedAt === undefined);
+    if (reader === undefined) return undefined;
+    const startedAt = this.#clock.now();
+    const copies = await reader.read(blocks, signal);
+    if (blocks.length <= NEW_BLOCKS && this.#clock.now() - startedAt > SLOW_MS) this.#moveToEnd([reader]);
+    return copies;
+  }
 
+  /** Returns the time on which two archives agree, or else their median, if it is later than `claim`. Otherwise returns `claim`. */
+  async #outvote(block: BlockCopy, claim: Claim, signal: AbortSignal): Promise<Claim> {
+    const claims = await this.#collectVotes(block, signal);
     if (claims.some(({ signedAt }) => isAhead(signedAt))) {
       const voted = await this.#search(block, claim.signedAt, undefined, signal, true);
       if (voted !== undefined && isAhead(voted.signedAt)) return voted;
     }
-    const median = findMedian(claims.flatMap((other) => dropIfAhead(other) ?? []));
-    return median !== undefined && median.signedAt > claim.signedAt ? median : claim;
+    const chosen = findAgreed(claims) ?? findMedian(claims.flatMap((other) => dropIfAhead(other) ?? []));
+    return chosen !== undefined && chosen.signedAt > claim.signedAt ? chosen : claim;
+  }
+
+  /** Requests a block from all working archives, and returns their claims as soon as two of them agree. */
+  async #collectVotes(block: BlockCopy, signal: AbortSignal): Promise<readonly Claim[]> {
+    const claims: Claim[] = [];
+    const responded = new Set<SignatureReader>();
+    const request = async (reader: SignatureReader, limited: AbortSignal): Promise<void> => {
+      const copy = await this.#readOrRecheck(reader, block, limited);
+      if (copy !== undefined) responded.add(reader);
+      const claim = this.#readCandidate(copy);
+      if (claim !== undefined) claims.push(claim);
+    };
+
+    let pending = this.#readers.filter((reader) => !this.#hasJustFailed(reader));
+    let delaying: SignatureReader | undefined;
+    for (const deadline = this.#clock.now() + WAIT_MS; ; await this.#clock.sleep(RETRY_MS, signal)) {
+      using requests = new OpenRequests(this.#clock, signal);
+      // Claims that disagree need a third one, however slow its archive is.
+      const findLastSeconder = () =>
+        claims.length === 1 && requests.readers.length === 1 ? requests.readers[0] : undefined;
+      const isEnough = () => findAgreed(claims) !== undefined || this.#isSlow(findLastSeconder());
+
+      requests.start(pending, request);
+      await requests.waitUntil(() => claims.length > 0);
+      await requests.waitUntil(isEnough, SLOW_MS);
+      if (!isEnough()) delaying ??= findLastSeconder();
+      await requests.waitUntil(isEnough);
+
+      const late = requests.readers;
+      this.#moveToEnd(late);
+      pending = pending.filter(
+        (reader) => !responded.has(reader) && !late.includes(reader) && !this.#isOverdue(reader),
+      );
+      if (claims.length > 1 || pending.length === 0) break;
+      if (this.#clock.now() >= deadline) this.#markOverdue(pending, block);
+    }
+
+    // An archive that has contradicted the others, or has only failed this time, is worth another wait.
+    const wasInVain = claims.length === 1 || findAgreed(claims) !== undefined;
+    if (delaying !== undefined && delaying.failedAt === undefined && wasInVain)
+      this.#slowUntil.set(delaying, this.#clock.now() + NO_WAIT_MS);
+    return claims;
+  }
+
+  #isSlow(reader: SignatureReader | undefined): boolean {
+    return reader !== undefined && this.#clock.now() < (this.#slowUntil.get(reader) ?? -Infinity);
+  }
+
+  #moveToEnd(late: readonly SignatureReader[]): void {
+    this.#readers = [...this.#readers.filter((reader) => !late.includes(reader)), ...late];
   }
 
   #markOverdue(readers: readonly SignatureReader[], block: BlockCopy): void {
@@ -182,12 +238,19 @@ export class TimeFinder {
     return this.#clock.now() < (this.#overdue.get(reader)?.until ?? -Infinity);
   }
 
-  /** Resumes waiting for the archives that have since published their overdue block. */
-  async #recheckOverdue(signal: AbortSignal): Promise<void> {
-    for (const [reader, { block }] of this.#overdue) {
-      if (reader.failedAt !== undefined) continue;
-      if ((await reader.read([block], signal)).size > 0) this.#overdue.delete(reader);
+  /** Returns an archive's copy of a block. Resumes waiting for the archive if it has that block, or its overdue one. */
+  async #readOrRecheck(
+    reader: SignatureReader,
+    block: BlockCopy,
+    signal: AbortSignal,
+  ): Promise<BlockCopy | undefined> {
+    const copy = (await reader.read([block], signal)).get(block.index);
+    const lacked = this.#isOverdue(reader) ? this.#overdue.get(reader)?.block : undefined;
+    if (copy !== undefined) this.#overdue.delete(reader);
+    else if (lacked !== undefined && lacked !== block && reader.failedAt === undefined) {
+      if ((await reader.read([lacked], signal)).size > 0) this.#overdue.delete(reader);
     }
+    return copy;
   }
 
   #hasJustFailed({ failedAt }: SignatureReader): boolean {
@@ -206,7 +269,6 @@ export class TimeFinder {
     signal: AbortSignal,
     isContested = isAhead(earlier),
   ): Promise<Claim | undefined> {
-    await this.#recheckOverdue(signal);
     const clock = this.#clock;
     const responses = new Map<SignatureReader, Claim | undefined>();
     const listClaims = () => [...responses.values()].filter((claim) => claim !== undefined);
@@ -219,13 +281,14 @@ export class TimeFinder {
     const isVoteOpen = (voters: readonly SignatureReader[]) =>
       isVote() && mayOutvoteClock(listClaims(), this.#readers.length, voters.length);
     const isAwaited = (reader: SignatureReader) => findFallback() === undefined && !this.#isOverdue(reader);
-    const request = async (reader: SignatureReader): Promise<void> => {
+    const request = async (reader: SignatureReader, limited: AbortSignal): Promise<void> => {
       if (this.#hasJustFailed(reader) && !isAwaited(reader)) return;
-      const copy = (await reader.read([block], signal)).get(block.index);
-      if (copy === undefined) return;
-      responses.set(reader, decodeClaim(copy));
-      this.#overdue.delete(reader);
+      const copy = await this.#readOrRecheck(reader, block, limited);
+      if (copy !== undefined) responses.set(reader, decodeClaim(copy));
     };
+    const findConfirmed = () =>
+      (isVote() ? findMajority(listClaims(), this.#readers.length) : undefined) ??
+      (isVoteOpen(listPending()) ? undefined : this.#chooseConfirmed(listClaims(), earlier));
     const accept = (claim: Claim): Claim => {
       const rank = (reader: SignatureReader) => Number(responses.get(reader) !== claim);
       this.#readers = this.#readers.toSorted((a, b) => rank(a) - rank(b));
@@ -235,13 +298,19 @@ export class TimeFinder {
     for (let startedAt = clock.now(); ; await clock.sleep(RETRY_MS, signal)) {
       const working = listPending().filter(({ failedAt }) => failedAt === undefined);
       const failing = listPending().filter(({ failedAt }) => failedAt !== undefined);
+      using requests = new OpenRequests(clock, signal);
       for (const group of [working.slice(0, 2), working.slice(2), failing]) {
-        await Promise.all(group.map(request));
-        const majority = isVote() ? findMajority(listClaims(), this.#readers.length) : undefined;
-        const confirmed =
-          majority ?? (isVoteOpen(listPending()) ? undefined : this.#chooseConfirmed(listClaims(), earlier));
-        if (confirmed !== undefined) return accept(confirmed);
+        const listLate = () => requests.readers.filter((reader) => group.includes(reader));
+        const isSettled = () =>
+          listLate().length === 0 || (listClaims().length > 1 && findConfirmed() !== undefined);
+        requests.start(group, request);
+        await requests.waitUntil(isSettled, SLOW_MS);
+        this.#moveToEnd(listLate());
+        if (findConfirmed() !== undefined) break;
       }
+      await requests.waitUntil(() => findConfirmed() !== undefined);
+      const confirmed = findConfirmed();
+      if (confirmed !== undefined) return accept(confirmed);
 
       const fallback = this.#chooseConfirmed(listClaims(), earlier) ?? findFallback();
       if (fallback !== undefined) {
