@@ -36,11 +36,14 @@ test("generates the keys and the ledger for a test network", async () => {
   expect(readdirSync(keys)).toHaveLength(6);
   // The first account of the reference's default seed.
   const { mnemonic } = JSON.parse(readFileSync(join(keys, "account_keys_0.json"), "utf8"));
-  await run("keygen", "alone");
+  expect(await run("keygen", "alone")).toContain("the recovery phrase is public");
   expect(JSON.parse(readFileSync(join(keys, "alone.json"), "utf8"))).toMatchObject({ mnemonic });
   await expect(run("keygen", "alone", "--seed", "02".repeat(32))).rejects.toThrow(
     /was not written by this command/,
   );
+
+  const seeded = ["--seed", "02".repeat(32), "--output-dir", join(directory, "seeded")];
+  expect(await run("keygen", "seeded", ...seeded)).not.toContain("warning");
 
   const code = readFileSync(join(keys, "alone.b58pub"), "utf8");
   expect(await run("mc-util-b58-decoder", code)).toContain("with a PublicAddress\nView public key: ");

@@ -189,7 +189,7 @@ export function addConsensusNodeCommand(program: Command, { terminal }: CommandC
     .addOption(
       new Option(
         "--minting-trust-root <key>",
-        "public key that signs the governor list, if it differs from the default: the path or contents of a PEM file, or 64 hex digits",
+        "public key that signs the governor list: the path or contents of a PEM file, or 64 hex digits (default: the reference's test key, whose private key is public)",
       )
         .env("MC_MINTING_TRUST_ROOT")
         .argParser(parseTrustRoot),
