@@ -384,7 +384,8 @@ export async function runWords(args: readonly string[], context: CommandContext)
     using resolved = resolveCommand(args);
     const { out, err } = context.terminal;
     const terminal = { ...context.terminal, out: escapeStream(out), err: escapeStream(err) };
-    const program = await buildProgram(resolved.words, { ...context, terminal });
+    const { hasReferenceName } = resolved;
+    const program = await buildProgram(resolved.words, { ...context, terminal, hasReferenceName });
     await program.parseAsync([...resolved.words], { from: "user" });
   } catch (error) {
     if (error instanceof CommanderError) {

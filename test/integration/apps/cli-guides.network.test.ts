@@ -78,12 +78,12 @@ test("the offline signing guide's commands serve a view-only wallet", async () =
 
   const unsigned = await wallet.prepareUnsigned({ to, amount: 9n * MOB });
   write("unsigned.json", await unsigned.signingRequest());
-  await run(sign);
+  await run(sign.replace("sign-tx", "sign-tx --yes"));
   const summary = terminal.output.replace(
     encodePrintable({ kind: "publicAddress", address: to }),
     "<address>",
   );
-  // Without a terminal, the signer omits the last line, which is its question.
+  // The test has no terminal, and with --yes, the signer omits the last line, which is its question.
   expect(normalize(summary)).toEqual(expect.arrayContaining(listShownLines(guide).slice(0, -1)));
   const payment = await wallet.submit(await wallet.acceptSigned(read("signed.json")));
   await payment.confirmed();

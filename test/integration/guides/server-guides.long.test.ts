@@ -155,7 +155,8 @@ describe.skipIf(listMissing(["curl"]).length > 0)("the server guides", { timeout
 
     const unsigned = await online.call("build_unsigned_transaction", describePayment(viewOnly.id, 1n));
     online.write("response.json", JSON.stringify(unsigned));
-    expect(await online.run(signAndSubmit)).toContain(PAYEE);
+    // The test has no terminal on which to confirm.
+    expect(await online.run(signAndSubmit.replace("sign-tx", "sign-tx --yes"))).toContain(PAYEE);
     const change = String(9n * MOB - FEE);
     await waitForBalance(online, viewOnly.id, { spent: String(10n * MOB), unverified: change });
 

@@ -328,14 +328,18 @@ describe.skipIf(databases === undefined)("separate Fog servers", { timeout: 900_
   });
 
   test("mint a token", async () => {
-    await follow("minting.md", {
+    const inputs = {
       NODE: "insecure-mc://localhost:4711",
       MC_CHAIN_ID: "example",
       TOKEN_ID: "1",
       AMOUNT: "1000",
       RECIPIENT: await operator.run("mobilecoin account address treasury --data-dir accounts"),
       MINTER_KEY: "governor.pem",
-    });
+    };
+    // The test has no terminal on which to confirm.
+    await operator.follow(readProcedure("minting.md"), inputs, (commands) =>
+      commands.replace("mint-client sign ", "$&--yes "),
+    );
     await runInTutorial(
       `until ask 4670 get_account_status '{"account_id":"'$TREASURY'"}' | grep '"unspent":"2000"'; do sleep 0.5; done`,
     );

@@ -8,6 +8,8 @@ import type { Terminal } from "../terminal/terminal.ts";
  */
 export interface CommandContext {
   readonly terminal: Terminal;
+  /** Whether the command was called by a reference program's name, so that it keeps that program's defaults. */
+  readonly hasReferenceName?: boolean;
   /** The network running in this process, if any. */
   readonly running?: { readonly dataDir: string; readonly ledger: LedgerAccess };
 }

@@ -159,6 +159,7 @@ test("the offline signer answers a view-only wallet with the device", async () =
       "--output",
       path("response"),
       ...(request === undefined ? [] : ["--input", path("request")]),
+      ...(command === "sign-tx" ? ["--yes"] : []),
     ];
     const { err } = await run("signer", command, "--ledger-device", "--account", account, ...files);
     return existsSync(path("response")) ? readFileSync(path("response"), "utf8") : err;

@@ -5,9 +5,11 @@
 export const DIFFERENCES: Readonly<Record<string, string>> = {
   "dump-ledger": "prints bytes as hex",
   "keyfile-view": "does not show secrets",
-  keygen: "does not overwrite files with different contents",
+  keygen: "does not overwrite files with different contents, and warns that the default seed is public",
   "ledger-distribution":
     "uploads to S3 without an ACL; pass `--acl public-read` to match the reference, unless a bucket policy grants public read access",
+  "mc-consensus-mint-client":
+    "`sign` prints a summary, and asks for confirmation on a terminal unless `--yes` is given; unlike `mobilecoin mint-client`, it signs without asking if there is no terminal, and repeats an interrupted mint with a new nonce",
   "mc-ledger-migration":
     "only checks whether a ledger is readable; use `mobilecoin ledger convert` to migrate a ledger written by the reference programs",
   "mc-light-client-relayer": "prints each block that burns tokens as a line of JSON",
@@ -19,7 +21,7 @@ export const DIFFERENCES: Readonly<Record<string, string>> = {
   "scp-play": "reads the log format of this implementation's nodes, and replays it without delays",
   test_client: "does not test token swaps; `--network` selects the trusted enclaves",
   "transaction-signer":
-    "`create` and `import` encrypt the recovery phrase unless `--unencrypted` is given; `sign-tx` verifies the request, prints its recipients, amounts and fee on standard error, and asks for confirmation on a terminal unless `--yes` is given ([details](cli/signer.md))",
+    "`create` and `import` encrypt the recovery phrase unless `--unencrypted` is given; `sign-tx` verifies the request, prints its recipients, amounts and fee on standard error, and asks for confirmation on a terminal unless `--yes` is given; without a terminal, it signs without asking, unlike `mobilecoin signer` ([details](cli/signer.md))",
 };
 
 /** The reference's test and benchmark programs, which have no equivalent. */

@@ -76,6 +76,7 @@ export const REFERENCE_PROGRAMS: Readonly<Record<string, ReferenceProgram>> = {
 /** A command line after its reference program name has been resolved. */
 export interface ResolvedCommand extends Disposable {
   readonly words: readonly string[];
+  readonly hasReferenceName: boolean;
 }
 
 /**
@@ -85,11 +86,12 @@ export interface ResolvedCommand extends Disposable {
 export function resolveCommand(args: readonly string[]): ResolvedCommand {
   const [name = "", ...rest] = args;
   const program = Object.hasOwn(REFERENCE_PROGRAMS, name) ? REFERENCE_PROGRAMS[name] : undefined;
-  if (program === undefined) return { words: args, [Symbol.dispose]: () => {} };
+  if (program === undefined) return { words: args, hasReferenceName: false, [Symbol.dispose]: () => {} };
   const unset = Object.entries(program.environment ?? {}).filter(([key]) => process.env[key] === undefined);
   for (const [variable, value] of unset) process.env[variable] = value;
   return {
     words: [...program.command.split(" "), ...rest],
+    hasReferenceName: true,
     [Symbol.dispose]() {
       for (const [variable] of unset) delete process.env[variable];
     },

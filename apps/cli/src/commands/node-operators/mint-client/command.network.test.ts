@@ -1,5 +1,5 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { AccountKey, encodePrintable, generateMnemonic, type PublicAddress } from "@mobilecoin-ts/account";
@@ -27,6 +27,7 @@ import {
 } from "@mobilecoin-ts/crypto";
 import { Point, Scalar } from "@mobilecoin-ts/curve";
 import { MemoryReports } from "@mobilecoin-ts/fog/testing";
+import { UserError } from "@mobilecoin-ts/operations";
 import type { OpenNode } from "@mobilecoin-ts/operations/chain";
 import { startServer } from "@mobilecoin-ts/service";
 import type { MintTx } from "@mobilecoin-ts/transaction";
@@ -41,7 +42,9 @@ const seed = (fill: number) => new Uint8Array(32).fill(fill);
 
 let directory: string;
 let proposed: MintTransaction[];
-let proposal: MintProposal;
+/** The node's response, or the error with which the connection fails after the node has received the transaction. */
+let proposal: MintProposal | Error;
+let hasReferenceName: boolean;
 let closed: number;
 
 const path = (name: string) => join(directory, name);
@@ -65,6 +68,7 @@ const open: OpenNode = (uri, chainId) => ({
       expect(chainId).toBe("local");
       expect(errors).toContain("if this command is interrupted");
       proposed.push(transaction);
+      if (proposal instanceof Error) throw proposal;
       return proposal;
     },
   },
@@ -111,7 +115,7 @@ async function run(...args: string[]): Promise<string> {
   const program = new Command("mobilecoin")
     .exitOverride()
     .configureOutput({ writeErr: () => {}, writeOut: () => {} });
-  addMintClientCommands(program, { terminal }, open);
+  addMintClientCommands(program, { terminal, hasReferenceName }, open);
   await program.parseAsync(["mint-client", ...args], { from: "user" });
   return text;
 }
@@ -141,6 +145,10 @@ afterAll(() => rmSync(directory, { recursive: true, force: true }));
 afterEach(() => vi.unstubAllEnvs());
 
 beforeEach(() => {
+  const home = mkdtempSync(path("home-"));
+  vi.stubEnv("HOME", home);
+  vi.stubEnv("USERPROFILE", home);
+  hasReferenceName = false;
   proposed = [];
   proposal = { kind: "accepted", blockCount: 101n };
   closed = 0;
@@ -258,7 +266,7 @@ describe("mobilecoin mint-client", () => {
     expect(generated).toContain(
       `Hash: ${bytesToHex(mintTransactionHash(parseMintTransaction(readFileSync(a, "utf8"))))}`,
     );
-    await run("sign", "--tx-file", a, "--out", b, "--signing-key", signingKey(2));
+    await run("sign", "--yes", "--tx-file", a, "--out", b, "--signing-key", signingKey(2));
     const hash = (await run("hash-tx-file", "--tx-file", b)).trim();
     const otherHash = bytesToHex(
       ed25519Sign(seed(3), mintTransactionHash(parseMintTransaction(readFileSync(b, "utf8")))),
@@ -358,7 +366,7 @@ describe("mobilecoin mint-client", () => {
     await generate();
     await generate("--signing-key", signingKey(1));
     await generate("--signing-key", signingKey(1));
-    await run("sign", "--tx-file", out, "--signing-key", signingKey(2));
+    await run("sign", "--yes", "--tx-file", out, "--signing-key", signingKey(2));
     const collected = readFileSync(out, "utf8");
     for (const extraArgs of [[], ["--signing-key", signingKey(1)]]) {
       await expect(generate(...extraArgs)).rejects.toThrow(/was not written by this command/);
@@ -367,9 +375,9 @@ describe("mobilecoin mint-client", () => {
 
     const signed = write("signed-by-others.json", collected);
     await generate("--overwrite");
-    const signArgs = ["sign", "--tx-file", out, "--out", signed, "--signing-key", signingKey(1)];
+    const signArgs = ["sign", "--yes", "--tx-file", out, "--out", signed, "--signing-key", signingKey(1)];
     await expect(run(...signArgs)).rejects.toThrow(/was not written by this command/);
-    await expect(run(...signArgs.slice(0, 4), out, "--signing-key", signingKey(1))).resolves.toContain(
+    await expect(run(...signArgs.slice(0, 5), out, "--signing-key", signingKey(1))).resolves.toContain(
       "has 1",
     );
   });
@@ -577,7 +585,7 @@ describe("a mint signer", () => {
     expect(JSON.parse(await run("dump", "--tx-file", file))).toMatchObject({ recipient });
     expect(errors).toMatch(summary);
     vi.stubEnv("MC_MINTING_RECIPIENT", encode(account.subaddress(7n)));
-    expect(await run("sign", "--tx-file", file, "--signing-key", signingKey(1))).toBe(
+    expect(await run("sign", "--yes", "--tx-file", file, "--signing-key", signingKey(1))).toBe(
       `${file} has 1 signature(s).\n`,
     );
     expect(errors).toMatch(summary);
@@ -599,10 +607,20 @@ describe("a mint signer", () => {
     },
   );
 
+  it("needs --yes without a terminal, except under the reference's name", async () => {
+    const file = writeMint();
+    const sign = () => run("sign", "--tx-file", file, "--signing-key", signingKey(1));
+    await expect(sign()).rejects.toMatchObject({ exitCode: 2, advice: expect.stringContaining("--yes") });
+    expect(countSignatures(file)).toBe(0);
+    hasReferenceName = true;
+    await sign();
+    expect(countSignatures(file)).toBe(1);
+  });
+
   it("keeps a signature that another signer adds during the prompt", async () => {
     const file = writeMint();
     const unsigned = readFileSync(file);
-    await run("sign", "--tx-file", file, "--signing-key", signingKey(2));
+    await run("sign", "--yes", "--tx-file", file, "--signing-key", signingKey(2));
     const cosigned = readFileSync(file);
     writeFileSync(file, unsigned);
     answer = "y";
@@ -649,11 +667,132 @@ describe("a mint signer", () => {
       "--out",
       file,
     );
-    await run("sign", "--tx-file", file, "--signing-key", signingKey(2));
+    await run("sign", "--yes", "--tx-file", file, "--signing-key", signingKey(2));
     const minter = bytesToHex(ed25519PublicKey(seed(1)));
     expect(errors).toContain(`(100 in the smallest unit) with signatures from 1 of (${minter})`);
     await expect(run("dump", "--tx-file", file, "--recipient", recipient)).rejects.toThrow(
       "has no recipient",
     );
+  });
+});
+
+describe("an interrupted mint", () => {
+  const accepted: MintProposal = { kind: "accepted", blockCount: 101n };
+  const refuse = (reason: string): MintProposal => ({
+    kind: "refused",
+    blockCount: 101n,
+    code: 5,
+    reason,
+    detail: undefined,
+  });
+  const listNonces = () => proposed.map(({ tx }) => bytesToHex(tx.prefix.nonce));
+  const countNonces = () => new Set(listNonces()).size;
+  const submit = (...args: string[]) =>
+    run(
+      "generate-and-submit-mint-tx",
+      ...atNode,
+      "--signing-key",
+      signingKey(1),
+      ...(args.includes("--amount") ? [] : mint),
+      ...args,
+    );
+  const submitFile = () => run("submit-mint-tx", ...atNode, "--tx-file", path("retried.json"));
+
+  async function generateAndSubmitFile(): Promise<string> {
+    const output = ["--out", path("retried.json"), "--overwrite"];
+    await run("generate-mint-tx", ...mint, "--tombstone", "500", "--signing-key", signingKey(1), ...output);
+    return submitFile();
+  }
+
+  async function interrupt(command: () => Promise<unknown> = submit): Promise<void> {
+    proposal = new Error("connection lost");
+    await expect(command()).rejects.toThrow("connection lost");
+    proposal = accepted;
+  }
+
+  it("is resumed by the same command, after which an equal mint is a new one", async () => {
+    await interrupt();
+    await submit();
+    expect([proposed.length, countNonces()]).toEqual([2, 1]);
+    await submit();
+    expect(countNonces()).toBe(2);
+  });
+
+  it("that has succeeded is not repeated by any number of retries, until its record is deleted", async () => {
+    await interrupt();
+    proposal = refuse("AmountExceedsMintLimit");
+    await expect(submit()).rejects.toThrow("AmountExceedsMintLimit");
+    proposal = refuse("NonceAlreadyUsed");
+    await expect(submit()).rejects.toThrow("has succeeded");
+    const advice = await submit().catch((error: unknown) => (error instanceof UserError ? error.advice : ""));
+    expect(countNonces()).toBe(1);
+
+    rmSync(String(advice).split("delete ")[1]!);
+    proposal = accepted;
+    await submit();
+    expect(countNonces()).toBe(2);
+  });
+
+  it("ends when a retry with its nonce reports the result, but not with another nonce", async () => {
+    await interrupt();
+    await submit("--nonce", "ab".repeat(64));
+    await interrupt();
+    expect(countNonces()).toBe(2);
+    proposal = refuse("NonceAlreadyUsed");
+    await expect(submit("--nonce", listNonces()[0]!)).rejects.toThrow("NonceAlreadyUsed");
+    proposal = accepted;
+    await submit();
+    expect(countNonces()).toBe(3);
+  });
+
+  it("does not affect a mint with another amount, token or recipient", async () => {
+    const other = encodePrintable({ kind: "publicAddress", address: account.subaddress(7n) });
+    const submitTerms = (to: string, token: string, amount: string) =>
+      submit("--recipient", to, "--token-id", token, "--amount", amount);
+    await interrupt(() => submitTerms(recipient, "1", "5"));
+    await submitTerms(recipient, "1", "6");
+    await submitTerms(recipient, "2", "5");
+    await submitTerms(other, "1", "5");
+    expect(countNonces()).toBe(4);
+  });
+
+  it("is resumed by its file, and not repeated by a newly generated one", async () => {
+    await interrupt(generateAndSubmitFile);
+    const first = readFileSync(path("retried.json"));
+    await expect(generateAndSubmitFile()).rejects.toThrow("may have succeeded");
+    write("retried.json", first);
+    await submitFile();
+    expect([proposed.length, countNonces()]).toEqual([2, 1]);
+    await generateAndSubmitFile();
+  });
+
+  it("differs from a rejected one, which can be rebuilt", async () => {
+    proposal = refuse("TombstoneBlockExceeded");
+    await expect(generateAndSubmitFile()).rejects.toThrow("TombstoneBlockExceeded");
+    proposal = accepted;
+    expect(await generateAndSubmitFile()).toContain("Accepted");
+  });
+
+  it("is not repeated if its record is damaged", async () => {
+    await interrupt();
+    const records = join(homedir(), ".mobilecoin-mints");
+    writeFileSync(join(records, readdirSync(records)[0]!), "");
+    await expect(submit()).rejects.toThrow("may record an interrupted mint");
+    expect(proposed).toHaveLength(1);
+  });
+
+  it("must be resumable, so a generated nonce that cannot be stored is not sent", async () => {
+    writeFileSync(join(homedir(), ".mobilecoin-mints"), "");
+    await expect(submit()).rejects.toThrow("cannot store the mint's nonce");
+    expect(proposed).toEqual([]);
+    await submit("--nonce", "ab".repeat(64));
+    await generateAndSubmitFile();
+    expect(errors).toContain("retry only with the same --tx-file");
+  });
+
+  it("is not recorded under the reference's name", async () => {
+    hasReferenceName = true;
+    await interrupt();
+    expect(readdirSync(homedir())).toEqual([]);
   });
 });

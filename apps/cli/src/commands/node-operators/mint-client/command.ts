@@ -94,7 +94,9 @@ export function addMintClientCommands(program: Command, context: CommandContext,
     .action(async (options: SubmitOptions) => (await load()).submitFiles(options, "mintConfigTx"));
 
   withNode(withSigning(withFog(withMint(add("generate-and-submit-mint-tx")))))
-    .description("create, sign and submit a mint transaction")
+    .description(
+      "create, sign and submit a mint transaction; without --nonce, resume an equal one that was interrupted on this machine",
+    )
     .action(async (options: MintOptions & SigningOptions & NodeOptions) => {
       const tool = await load();
       await tool.generateAndSubmit(await tool.mintRequest(options), options);
@@ -140,7 +142,7 @@ export function addMintClientCommands(program: Command, context: CommandContext,
   addOverwriteOption(
     withSigning(withReview(add("sign")))
       .description("show a transaction file's summary, and add signatures to it")
-      .option("-y, --yes", "sign without asking for confirmation (the default if no terminal is attached)")
+      .option("-y, --yes", "sign without asking for confirmation (required if no terminal is attached)")
       .option("--out <file>", "file to write (default: the transaction file itself)"),
   ).action(async (options: SignOptions) => (await load()).sign(options));
 

@@ -22,7 +22,7 @@ import type { CommandContext } from "../../../context/command-context.ts";
 import { confirmSigning } from "../../../context/confirm-signing.ts";
 import { interruptible } from "../../../core/interruptible.ts";
 import { type OutputRule, requireFreeOutput, writeOutput } from "../../../files/output-file.ts";
-import { printJson, printLine, type Terminal } from "../../../terminal/terminal.ts";
+import { printJson, printLine, type Terminal, writeAndWait } from "../../../terminal/terminal.ts";
 import { printResumeNote, type ResumeNote } from "../../../wallet/resume-note.ts";
 import { fogHintFor } from "./fog-hint.ts";
 import {
@@ -48,6 +48,7 @@ import type {
   SubmitOptions,
 } from "./mint-options.ts";
 import { reviewMint } from "./review-mint.ts";
+import { UnreportedMint } from "./unreported-mint.ts";
 
 const MAYBE_ACCEPTED = "the node may still have accepted the transaction: retry only with the same nonce";
 
@@ -60,6 +61,9 @@ interface Request {
   /** Builds the transaction. @param tombstoneBlock The tombstone block to use if the request does not specify one. */
   readonly make: (tombstoneBlock?: bigint) => MintTransaction;
 }
+
+/** The origin of a submitted nonce: this command or its interrupted run, the user's request, or a transaction file. */
+type NonceSource = "generated" | "named" | "file";
 
 /** Implements the `mobilecoin mint-client` subcommands. */
 export class MintTool {
@@ -120,9 +124,11 @@ export class MintTool {
     await using connection = this.#open(options.node, options.chainId);
     await interruptible(MAYBE_ACCEPTED, async (signal) => {
       const { index } = await connection.client.lastBlockInfo(signal);
-      const transaction = signedBy(make(defaultMintTombstone(index)), options);
+      const built = make(defaultMintTombstone(index));
+      const transaction = signedBy(namesNonce ? built : this.#resumeIfInterrupted(built), options);
       const advice = `avoid a second transaction by repeating it with --nonce ${bytesToHex(transaction.tx.prefix.nonce)}`;
-      await this.#submit(connection, transaction, { advice, isRequired: !namesNonce }, signal);
+      const resume = { advice, isRequired: !namesNonce };
+      await this.#submit(connection, transaction, namesNonce ? "named" : "generated", resume, signal);
     });
   }
 
@@ -168,7 +174,7 @@ export class MintTool {
     await using connection = this.#open(options.node, options.chainId);
     const resume = { advice: "repeat it with the same --tx-file, whose nonce the network accepts only once" };
     await interruptible(MAYBE_ACCEPTED, (signal) =>
-      this.#submit(connection, mergeMintTransactions(first, ...others), resume, signal),
+      this.#submit(connection, mergeMintTransactions(first, ...others), "file", resume, signal),
     );
   }
 
@@ -287,21 +293,75 @@ export class MintTool {
     return defaultMintTombstone(index);
   }
 
+  /** Returns the record for a mint's terms. A repeated configuration mints nothing, and the reference stores no records. */
+  #findRecord({ kind, tx }: MintTransaction): UnreportedMint | undefined {
+    return kind === "mintTx" && this.#context.hasReferenceName !== true
+      ? new UnreportedMint(tx.prefix)
+      : undefined;
+  }
+
+  /** Returns an unsigned transaction with the nonce of an equal mint that was interrupted, if there is one. */
+  #resumeIfInterrupted(transaction: MintTransaction): MintTransaction {
+    const nonce = this.#findRecord(transaction)?.readNonce();
+    if (nonce === undefined || transaction.kind !== "mintTx") return transaction;
+    this.#terminal.err.write(
+      "note: an equal mint was interrupted, so this command resumes it with its nonce\n",
+    );
+    return { kind: "mintTx", tx: { prefix: { ...transaction.tx.prefix, nonce }, signature: [] } };
+  }
+
+  /** Stores a nonce, and returns whether this call has created the record. @throws UserError if the mint must not be sent. */
+  #storeNonce(record: UnreportedMint, nonce: Uint8Array, source: NonceSource): boolean {
+    // A caller that names its nonces can mint equal amounts on purpose.
+    if (source === "named") return false;
+    try {
+      return record.store(nonce);
+    } catch (cause) {
+      if (cause instanceof UserError) throw cause;
+      const problem = `cannot store the mint's nonce in ${record.path}`;
+      if (source === "generated") {
+        const advice =
+          "this command sent nothing; make the home directory writable, or pass a --nonce that you store";
+        throw new UserError(problem, { cause, advice });
+      }
+      // The transaction file also has the nonce.
+      this.#warning().onWarning(`${problem}, so retry only with the same --tx-file`);
+      return false;
+    }
+  }
+
   async #submit(
     { client, uri }: ReturnType<OpenNode>,
     transaction: MintTransaction,
+    source: NonceSource,
     resume: ResumeNote,
     signal: AbortSignal,
   ): Promise<void> {
     // `mergeMintTransactions` also rejects a transaction that has no signatures.
     const merged = mergeMintTransactions(transaction);
+    const { nonce } = merged.tx.prefix;
+    const record = this.#findRecord(merged);
     await printResumeNote(this.#terminal, resume, signal);
+    const isFirstAttempt = record !== undefined && this.#storeNonce(record, nonce, source);
+
     const proposal = await client.propose(merged, signal);
     if (proposal.kind === "accepted") {
-      printLine(this.#terminal, `Accepted by ${uri} at block count ${proposal.blockCount}.`);
+      await writeAndWait(this.#terminal.out, `Accepted by ${uri} at block count ${proposal.blockCount}.\n`);
       this.printHash(transaction);
+      record?.remove(nonce);
       return;
     }
+
+    const isMinted = proposal.reason === "NonceAlreadyUsed";
+    if (isMinted && record !== undefined && source === "generated") {
+      // The record stays, because a script that retries every failure would otherwise mint again.
+      throw new UserError("an earlier attempt at this mint has succeeded, so nothing more was minted", {
+        exitCode: proposal.code,
+        advice: `to mint the same amount to this recipient again, delete ${record.path}`,
+      });
+    }
+    // Any other rejection of a retry does not show whether the first attempt has succeeded.
+    if (isMinted || isFirstAttempt) record?.remove(nonce);
     const detail = proposal.detail === undefined ? "" : ` (${proposal.detail})`;
     throw new UserError(`the node ${uri} rejected the transaction: ${proposal.reason}${detail}`, {
       exitCode: proposal.code,

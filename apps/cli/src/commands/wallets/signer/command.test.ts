@@ -59,8 +59,29 @@ async function signTx(typed: string | undefined, ...flags: readonly string[]) {
 }
 
 describe("mobilecoin signer sign-tx", () => {
-  test("signs without a terminal and prints the summary on standard error", async () => {
-    const { out, err } = await signTx(undefined);
+  test.each(["", "n\n", "y\n"])("needs --yes without a terminal, even if its input is %j", async (input) => {
+    const run = (name: string) => {
+      const terminal = {
+        input: new PassThrough().end(input),
+        out: new PassThrough(),
+        err: new PassThrough(),
+      };
+      const files = ["-s", path("secrets"), "--input", path("request"), "--output", path("signed")];
+      return runWords([name, "sign-tx", ...files], { terminal });
+    };
+    await expect(run("signer")).rejects.toMatchObject({
+      exitCode: 2,
+      advice: expect.stringContaining("--yes"),
+    });
+    expect(existsSync(path("signed"))).toBe(false);
+
+    // The reference's scripts have no such option.
+    await run("transaction-signer");
+    expect(existsSync(path("signed"))).toBe(true);
+  });
+
+  test("signs with --yes and prints the summary on standard error", async () => {
+    const { out, err } = await signTx(undefined, "--yes");
     expect(out).toBe(`The signed transaction is in ${path("signed")}.\n`);
     expect(err.split("\n")).toEqual([
       `Send     9 MOB to ${encodePrintable({ kind: "publicAddress", address: payee })}`,
@@ -82,7 +103,7 @@ describe("mobilecoin signer sign-tx", () => {
     await runWords(["signer", "import", secrets.mnemonic, "-o", path("encrypted"), ...passphrase], {
       terminal,
     });
-    await signTx(undefined, "--secret-file", path("encrypted"), ...passphrase);
+    await signTx(undefined, "--yes", "--secret-file", path("encrypted"), ...passphrase);
     expect(txSignResponseFile.parse(readFileSync(path("signed"), "utf8")).tx.prefix).toEqual(
       request.txPrefix,
     );
@@ -105,7 +126,7 @@ describe("mobilecoin signer sign-tx", () => {
 
   test("warns about a request that does not name its recipients", async () => {
     saveRequest({ kind: "secrets", outputs: outputSecretsOf(outputs) });
-    expect((await signTx(undefined)).err).toMatch(
+    expect((await signTx(undefined, "--yes")).err).toMatch(
       /9 MOB to an UNKNOWN recipient\nKeep .*Total +9.0004 MOB.*Warning/s,
     );
   });
@@ -117,8 +138,8 @@ describe("mobilecoin signer sign-tx", () => {
     await using wallet = await openWallet({ account, network });
     const payment = await wallet.prepareUnsigned({ to: payee, amount: MOB }, { changeTo: 9_999n });
     writeFileSync(path("request"), await payment.signingRequest());
-    expect((await signTx(undefined)).err).toContain("Warning: 8.9996 MOB goes to subaddress 9999 ");
-    expect((await signTx(undefined, "--subaddress", "9999")).err).not.toContain("Warning");
+    expect((await signTx(undefined, "--yes")).err).toContain("Warning: 8.9996 MOB goes to subaddress 9999 ");
+    expect((await signTx(undefined, "--yes", "--subaddress", "9999")).err).not.toContain("Warning");
   });
 
   test("rejects --as-request for a wallet's signing request, which has no transaction proposal", async () => {

@@ -107,7 +107,7 @@ export function addSignerCommands(program: Command, context: CommandContext): vo
       "--as-request",
       "write a whole submit_transaction request, which the desktop wallet imports, even if the input is only part of a response",
     )
-    .option("-y, --yes", "sign without asking for confirmation (the default if no terminal is attached)")
+    .option("-y, --yes", "sign without asking for confirmation (required if no terminal is attached)")
     .option(
       "--subaddress <indices>",
       "comma-separated subaddress indices to recognize as your own, in addition to the first 10,000",

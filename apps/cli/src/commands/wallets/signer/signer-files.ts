@@ -154,9 +154,9 @@ function rejectIfSibling(accountId: Uint8Array, secrets: SignerSecrets, options:
 }
 
 /**
- * Prints where the money goes, asks for confirmation on a terminal, and writes the signed transaction.
+ * Prints where the money goes, asks for confirmation, and writes the signed transaction.
  *
- * @throws UserError if the request cannot be verified or the user declines
+ * @throws UserError if the request cannot be verified, or the user declines or cannot be asked
  */
 export async function writeSignedTransaction(context: CommandContext, options: SignTxOptions): Promise<void> {
   const write = resultWriter(

@@ -50,7 +50,14 @@ async function signer(...args: readonly string[]): Promise<void> {
 async function runSigner(command: string, request: object, ...flags: readonly string[]) {
   writeFileSync(path("request"), JSON.stringify(request));
   const files = ["--input", path("request"), "--output", path(command)];
-  await signer("-a", path("secrets"), command, ...files, ...flags);
+  await signer(
+    "-a",
+    path("secrets"),
+    command,
+    ...files,
+    ...(command === "sign-tx" ? ["--yes"] : []),
+    ...flags,
+  );
   return load(command);
 }
 
