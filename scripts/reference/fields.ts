@@ -101,9 +101,12 @@ export function expandType(
       const label = tag === undefined || isUniform ? "" : `With \`${tag.name}: ${tag.type}\`: `;
       return texts[index] ? [label + texts[index]] : [];
     });
+    const types = new Set(group.map(({ field }) => field.type));
+    // A variant that forbids the field adds no type.
+    if (types.size > 1) types.delete("never");
     return {
       ...first.field,
-      type: [...new Set(group.map(({ field }) => field.type))].join(" | "),
+      type: [...types].join(" | "),
       isOptional: !isInAll || group.some(({ field }) => field.isOptional),
       description: [...new Set(sentences)].join(" ") || (isTag ? "Identifies the variant." : ""),
     };

@@ -86,8 +86,14 @@ function readExport({ name, symbol }: ExportedName, uses: readonly ExportedName[
   const alias = symbol.declarations?.find(ts.isTypeAliasDeclaration);
   const isMirror = alias !== undefined && MIRROR.test(alias.getText());
   const aliasFields = alias === undefined || isMirror ? [] : expandType(type, true);
+  // The source of an intersection does not show the fields of a union that it only names.
+  const namesItsUnion =
+    alias !== undefined &&
+    ts.isIntersectionTypeNode(alias.type) &&
+    !alias.type.types.some(ts.isParenthesizedTypeNode);
+  const hasVariants = type.isUnion() && !namesItsUnion;
   const isTable =
-    aliasFields.length > 0 && !alias?.typeParameters && !type.isUnion() && !checker.isArrayType(type);
+    aliasFields.length > 0 && !alias?.typeParameters && !hasVariants && !checker.isArrayType(type);
 
   let source = isTable
     ? undefined

@@ -63,6 +63,8 @@ export function abbreviate(text: string, type: ts.Type): string {
   const parts = findObjects(type, false).objects.flatMap((object) =>
     object.isIntersection() ? [object, ...object.types] : object,
   );
+  const present = checker.getNonNullableType(type);
+  if (present.isUnion() && present.types.every((part) => part.isIntersection())) parts.push(present);
   for (const { aliasSymbol, symbol } of parts) {
     const named = aliasSymbol ?? symbol;
     if (named === undefined || EXPORTED.has(named)) continue;

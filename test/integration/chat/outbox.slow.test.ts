@@ -1,3 +1,4 @@
+import type { OpenWallet } from "@mobilecoin-ts/sdk";
 import { INTERNALS } from "@mobilecoin-ts/sdk/internal/values";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { type Device, DOMAIN, FEE, KINDS, Messenger, MOB, mob, poll } from "./messenger.ts";
@@ -323,10 +324,12 @@ test("a review waits for the change of a payment that starts during its quote", 
   const first = await room.review({ to: "bob", amount: "25 MOB" });
   const quote = alice.wallet.quote.bind(alice.wallet);
   const failed = Promise.withResolvers<void>();
-  vi.spyOn(alice.wallet, "quote").mockImplementationOnce(async (to, options) => {
-    await payInVain(alice, Promise.resolve(first));
-    return quote(to, options).finally(failed.resolve);
-  });
+  vi.spyOn(alice.wallet, "quote").mockImplementationOnce(
+    async (...[to, options]: Parameters<OpenWallet["quote"]>) => {
+      await payInVain(alice, Promise.resolve(first));
+      return quote(to, options).finally(failed.resolve);
+    },
+  );
   const second = room.review({ to: "bob", amount: "1 MOB" });
   await failed.promise;
   messenger.ledger.fate = "appended";

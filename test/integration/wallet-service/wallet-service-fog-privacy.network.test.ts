@@ -125,7 +125,7 @@ test("change from funds that Fog has no record of is never a deposit", async () 
   const { network, accountKey, open, synced } = await setUp();
   network.fund(accountKey.viewAccountKey().subaddress(0n), [100n * MOB]);
   await using other = await openWallet({ account: accountKey, network });
-  await (await other.pay({ to: stranger, amount: MOB }, { from: 0n })).confirmed();
+  await (await other.pay({ to: stranger, amount: MOB }, { from: 0n, changeTo: 0n })).confirmed();
   await using engine = await open();
   const account = await engine.importAccount({ accountKey });
   await synced(engine);

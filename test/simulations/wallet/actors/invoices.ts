@@ -73,13 +73,15 @@ export class Invoices {
   /** Returns random values for the payment options that are not part of the intent's terms. */
   optionsFor({ key, terms }: TransferIntent): PayOptions {
     const { random, plan } = this.#world;
-    const sometimes = (odds: number, options: () => PayOptions) =>
+    const sometimes = (odds: number, options: () => Omit<PayOptions, "from">): Omit<PayOptions, "from"> =>
       plan.features.has("payOptions") && random.once(odds) ? options() : {};
     const isBurn = terms.legs.length === 1 && terms.legs[0]?.holder === BURN;
+    const change = sometimes(3, () => ({ changeTo: random.pick([0n, SAVINGS_INDEX, UNTRACKED_INDEX]) }));
+    const from =
+      plan.features.has("payOptions") && random.once(6) ? random.pick([0n, SAVINGS_INDEX]) : undefined;
     return {
       idempotencyKey: key,
-      ...sometimes(3, () => ({ changeTo: random.pick([0n, SAVINGS_INDEX, UNTRACKED_INDEX]) })),
-      ...sometimes(6, () => ({ from: random.pick([0n, SAVINGS_INDEX]) })),
+      ...(from === undefined ? change : { from, changeTo: change.changeTo ?? from }),
       ...sometimes(4, () => ({ fee: BigInt(200 + random.below(3)) })),
       ...sometimes(2, () => ({ memos: random.pick(MEMOS) })),
       ...(isBurn && random.once(2)

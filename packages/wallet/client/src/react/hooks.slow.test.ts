@@ -491,7 +491,7 @@ test("confirm sends the merges that its review includes, and pay sends none", as
   expect((await wallet.sync()).balance().total).toBe(27n * MOB - review.total.value);
 });
 
-test.each([{ from: 0n }, { maxInputValue: "3 MOB" }])(
+test.each([{ from: 0n, changeTo: 0n }, { maxInputValue: "3 MOB" }])(
   "a review restricted by %o merges nothing",
   async (options) => {
     ledger.fund(alice, Array<bigint>(4).fill(3n * MOB));

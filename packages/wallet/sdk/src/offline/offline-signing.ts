@@ -7,13 +7,13 @@ import type { Intent } from "../payments/plan/intent.ts";
 import { keyImageRequestOf, readSignedPayment } from "../payments/signer-files.ts";
 import type { AccountSync } from "../sync/account-sync.ts";
 
-export interface UnsignedOptions extends PayOptions {
+export type UnsignedOptions = PayOptions & {
   /**
    * The number of blocks after which the payment expires, including the time for signing. Defaults to 10,000; the
    * maximum is 20,160.
    */
   readonly tombstoneDistance?: bigint;
-}
+};
 
 /** The default lifetime of an offline-signed payment, in blocks. It is about half the maximum that nodes allow. */
 const OFFLINE_TOMBSTONE_DISTANCE = 10_000n;

@@ -60,15 +60,18 @@ describe.each([0, 4])("at block version %i, one key", (version) => {
     ledger.blockVersion = version;
   });
 
-  test.each<PayOptions>([{}, { changeTo: 5n }, { memos: "none" }, { fee: 2n * FEE }, { from: 0n }])(
-    "pays once if the retry reverses the payees and has the options %o",
-    async (options) => {
-      await payFromNewDevice([toAnn, toBen]);
-      const again = await payFromNewDevice([toBen, toAnn], options);
-      expect(again.status).toEqual({ state: "paid", blockIndex: 2n });
-      expect([await balanceOf(ann), await balanceOf(ben)]).toEqual([MOB, 2n * MOB]);
-    },
-  );
+  test.each<PayOptions>([
+    {},
+    { changeTo: 5n },
+    { memos: "none" },
+    { fee: 2n * FEE },
+    { from: 0n, changeTo: 0n },
+  ])("pays once if the retry reverses the payees and has the options %o", async (options) => {
+    await payFromNewDevice([toAnn, toBen]);
+    const again = await payFromNewDevice([toBen, toAnn], options);
+    expect(again.status).toEqual({ state: "paid", blockIndex: 2n });
+    expect([await balanceOf(ann), await balanceOf(ben)]).toEqual([MOB, 2n * MOB]);
+  });
 
   test("rejects different terms that have the same total", async () => {
     await payFromNewDevice([toAnn, toBen], { memos: "none" });
@@ -125,7 +128,7 @@ test("a batch of 15 pays once and keeps its history, wherever its change goes", 
   await using wallet = await walletOf(shop, ledger);
   const snapshot = await wallet.sync();
   expect(snapshot.balancesBySubaddress().get(7n)?.get(0n)?.total).toBe(35n * MOB - FEE);
-  await (await wallet.pay(toBen, { from: 7n })).confirmed(QUICKLY);
+  await (await wallet.pay(toBen, { from: 7n, changeTo: 7n })).confirmed(QUICKLY);
   expect(await balanceOf(ann)).toBe(15n * MOB);
 });
 

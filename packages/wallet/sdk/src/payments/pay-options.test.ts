@@ -1,5 +1,5 @@
 import { AccountKey, burnAddress } from "@mobilecoin-ts/account";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, expectTypeOf, test } from "vitest";
 import { memoryStore } from "../store/memory-store.ts";
 import type { MemoryLedger } from "../testing/memory-ledger.ts";
 import { FEE, ledgerOfStrangers, MOB, QUICKLY, walletOf } from "../testing/people.ts";
@@ -21,11 +21,11 @@ beforeEach(() => {
 const heldBy = ({ snapshot }: OpenWallet) =>
   customers.map((customer) => snapshot.balancesBySubaddress().get(customer)?.get(0n)?.total);
 
-test("a payment from one subaddress spends only its outputs, and returns the change to it", async () => {
+test("a payment from one subaddress spends only its outputs, and can return the change to it", async () => {
   ledger.fund(alice.defaultSubaddress, [50n * MOB]);
   await using wallet = await walletOf(alice, ledger);
   const order = { to: bob.defaultSubaddress, amount: 2n * MOB };
-  const payOptions = { from: 4n, idempotencyKey: "for the fourth", ...QUICKLY };
+  const payOptions = { from: 4n, changeTo: 4n, idempotencyKey: "for the fourth", ...QUICKLY };
   await (await wallet.pay(order, payOptions)).confirmed(QUICKLY);
   await wallet.sync();
   expect(heldBy(wallet)).toEqual([3n * MOB, MOB - FEE]);
@@ -77,6 +77,26 @@ test("changeTo selects the subaddress that receives the change", async () => {
   await (await wallet.pay({ to: bob.defaultSubaddress, amount: (5n * MOB) / 2n }, all)).confirmed(QUICKLY);
   await wallet.sync();
   expect(heldBy(wallet)).toEqual([0n, (7n * MOB) / 2n - FEE]);
+});
+
+test("every call rejects from without changeTo, so that no change is credited as a customer's deposit", async () => {
+  await using wallet = await walletOf(alice, ledger);
+  const order = { to: bob.defaultSubaddress, amount: MOB };
+  const options = { from: 3n, idempotencyKey: "withdrawal" };
+  expectTypeOf(options).not.toExtend<PayOptions>();
+  for (const call of ["pay", "quote", "review", "checkPayment", "prepare", "prepareUnsigned"] as const) {
+    await expect(Reflect.apply(wallet[call], wallet, [order, options])).rejects.toMatchObject({
+      code: "InvalidPayment",
+      message: expect.stringMatching(/`options.from` requires `changeTo`, because .* looks like a deposit/),
+    });
+  }
+  expect(ledger.proposed).toEqual([]);
+
+  await (await wallet.pay(order, { ...options, changeTo: 0n, ...QUICKLY })).confirmed(QUICKLY);
+  await wallet.sync();
+  const received = await Array.fromAsync(wallet.receivedOutputs());
+  const deposits = received.filter(({ subaddressIndex }) => subaddressIndex === 3n);
+  expect(deposits.reduce((sum, { amount }) => sum + amount.value, 0n)).toBe(3n * MOB);
 });
 
 test("a burn carries its redemption memo", async () => {

@@ -82,7 +82,7 @@ test.each<[string, PayOptions]>([
 test("change leads to the other funds at the subaddress that a payment was made from", async () => {
   network.fund(account.subaddress(FAR), [2n * MOB, 3n * MOB]);
   await using wallet = await open("ledger");
-  await wallet.pay(Array(15).fill(payee), { ...QUICKLY, from: FAR, idempotencyKey: "batch" });
+  await wallet.pay(Array(15).fill(payee), { ...QUICKLY, from: FAR, changeTo: FAR, idempotencyKey: "batch" });
   const { total } = (await wallet.sync()).balance();
   const summarize = async (
     options: Partial<OpenWalletOptions>,

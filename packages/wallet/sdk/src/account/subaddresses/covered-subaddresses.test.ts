@@ -119,7 +119,7 @@ test("an index that only a payment's options have named is not covered", async (
   const payee = { to: wallet.address, amount: 1n };
   await wallet.quote(payee, { changeTo: 1n });
   await wallet.quote(payee, { changeTo: 7n });
-  await wallet.quote(payee, { from: 8n });
+  await wallet.quote(payee, { from: 8n, changeTo: 0n });
   expect(listCovered(wallet, [1n, 7n, 8n])).toEqual([1n]);
 
   wallet.trackSubaddresses(7n);

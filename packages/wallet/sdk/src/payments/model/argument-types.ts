@@ -18,6 +18,8 @@ export interface ArgumentType extends ValueType {
   readonly required?: readonly string[];
   /** A field that excludes all others. */
   readonly exclusive?: string;
+  /** A field that is valid only together with another one, and the reason that the error gives. */
+  readonly dependent?: { readonly field: string; readonly needs: string; readonly reason: string };
   /** The fields that only this repository's packages pass. */
   readonly internal?: readonly string[];
   /** The results whose other fields are accepted, because they only report facts. */
@@ -97,7 +99,7 @@ export function readArgument(
   path: string,
   reject: (problem: string) => Error,
 ): unknown {
-  const { fields, required = [], exclusive, internal = [], results = [] } = type;
+  const { fields, required = [], exclusive, dependent, internal = [], results = [] } = type;
   if (type.accepts?.(value)) return value;
   if (type.mayBeList && Array.isArray(value)) {
     const { mayBeList: _, ...item } = type;
@@ -131,5 +133,7 @@ export function readArgument(
   }
   if (exclusive !== undefined && exclusive in copy && Object.keys(copy).length > 1)
     throw reject(`\`${path}.${exclusive}\` cannot be combined with other fields; remove one of them`);
+  if (dependent !== undefined && dependent.field in copy && !(dependent.needs in copy))
+    throw reject(`\`${path}.${dependent.field}\` requires \`${dependent.needs}\`, ${dependent.reason}`);
   return copy;
 }

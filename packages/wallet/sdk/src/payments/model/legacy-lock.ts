@@ -10,7 +10,7 @@ import type { PaymentKeys } from "./lock.ts";
 import type { Leg, PaymentTerms } from "./terms.ts";
 
 /**
- * Returns the legacy lock for a payment that specifies `from` or `changeTo`, or undefined if the change goes to the
+ * Returns the legacy lock for a payment that specifies `changeTo`, or undefined if the change goes to the
  * default change subaddress. The legacy lock is the public key that the change output has in that layout.
  *
  * The payment uses this key as a second lock, so that its transaction conflicts with any transaction for the same

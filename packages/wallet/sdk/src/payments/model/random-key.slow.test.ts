@@ -39,7 +39,7 @@ describe.each([0, 4])("at block version %i", (version) => {
     ["the default key", toAnn, {}],
     ["a created key", { ...toAnn, paymentRequestId: 2n ** 64n - 1n }, key],
     ["changeTo", toAnn, { changeTo: 50_000n }],
-    ["from", toAnn, { from: 0n }],
+    ["from", toAnn, { from: 0n, changeTo: 0n }],
     ["no change and no memos", { ...toAnn, amount: 50n * MOB - FEE }, { memos: "none" }],
     ["a burn", { ...toAnn, to: burnAddress() }, { memos: { redemption: new Uint8Array(64).fill(1) } }],
   ])("a payment with %s has two outputs, and pays once without its store", async (_, payee, options) => {
@@ -63,9 +63,9 @@ test("a key stays paid after its change is spent, and only the caller's own key 
 test("a retry without the store conflicts with a lost transaction that has other inputs", async () => {
   ledger.fund(shop.subaddress(3n), [40n * MOB]);
   await using wallet = await walletOf(shop, ledger);
-  const lost = await wallet.prepare(toAnn, { from: 0n });
+  const lost = await wallet.prepare(toAnn, { from: 0n, changeTo: 0n });
   const { tx } = await transactionOf(wallet, lost.id);
-  await payFromNewDevice(toAnn, { idempotencyKey: lost.id, from: 3n });
+  await payFromNewDevice(toAnn, { idempotencyKey: lost.id, from: 3n, changeTo: 3n });
   expect(countOutputs()).toEqual([2]);
   expect(await ledger.propose(tx)).toMatchObject({ result: "ContainsExistingOutputPublicKey" });
 });

@@ -40,7 +40,7 @@ test("a restored wallet finds gifts and redirected change, and Android does not 
   const payee = { to: bob.defaultSubaddress, amount: 1n };
   await wallet.gifts.create(MOB);
   await wallet.pay(payee, { ...QUICKLY, changeTo: 7n });
-  await wallet.pay(payee, { ...QUICKLY, from: 7n, idempotencyKey: "order-1" });
+  await wallet.pay(payee, { ...QUICKLY, from: 7n, changeTo: 7n, idempotencyKey: "order-1" });
   const services = { queryView: network.view.query, fogLedger: network.ledgerService.client };
   expect(await new StrictPhone(account, "android").sync(services)).toMatchObject({
     blockCount: 5n,

@@ -342,7 +342,9 @@ test("another wallet's payments, locks, merges and gifts add only its transfer t
   await using wallet = await openWallet({ account: owner, network });
   const quickly = { pollInterval: 1 };
   const payment = { to: stranger.defaultSubaddress, amount: MOB };
-  await (await wallet.pay(payment, { from: 2n, idempotencyKey: "withdrawal" })).confirmed(quickly);
+  await (await wallet.pay(payment, { from: 2n, changeTo: 2n, idempotencyKey: "withdrawal" })).confirmed(
+    quickly,
+  );
   await (await wallet.pay({ to: owner.subaddress(3n), amount: 2n * MOB })).confirmed(quickly);
   for await (const step of wallet.merge({ amount: 12n * MOB, outputs: 1 }, quickly)) await step.approve();
   await wallet.gifts.create(MOB, quickly);
