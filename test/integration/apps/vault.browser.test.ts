@@ -216,9 +216,11 @@ describe("restoring and protecting the web wallet", () => {
     const download = page.waitForEvent("download");
     await page.getByRole("button", { name: "Download backup" }).click();
     const other = await (await apps.newVisitor({ serviceWorkers: "block" })).newPage();
+    let original = "";
     await other.route("**/network.json", async (route) => {
       const response = await route.fetch();
       const network = parseNetwork(await response.text(), { baseUrl: route.request().url() });
+      original = formatNetwork(network);
       await route.fulfill({
         response,
         body: formatNetwork({ ...network, fog: { ...network.fog!, reportId: "2" } }),
@@ -228,6 +230,18 @@ describe("restoring and protecting the web wallet", () => {
     await chooseRestoreFile(other, readFileSync(await (await download).path()));
     await enterPassword(other);
     await other.getByRole("heading", { name: "Your backup uses a different Fog provider" }).waitFor();
+    await button(other, "Switch provider").click();
+    await enterPassword(other);
+    await other.getByText("Your Fog provider has changed").waitFor();
+
+    // This is the choice that Settings stores for a custom network.
+    await other.evaluate(
+      (file) => localStorage.setItem("mobilecoin-wallet network", `file ${file}`),
+      original,
+    );
+    await other.reload();
+    await enterPassword(other);
+    await other.getByRole("heading", { name: "Your wallet last used a different Fog provider" }).waitFor();
     await button(other, "Switch provider").click();
     await enterPassword(other);
     await other.getByText("Your Fog provider has changed").waitFor();

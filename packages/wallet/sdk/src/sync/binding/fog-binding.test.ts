@@ -78,6 +78,12 @@ test("a bare ledger connection opens a store without Fog, and leaves its Fog unc
   expect((await sync(first)).balance().total).toBe(5n);
 });
 
+test("view keys open a store whose address has a Fog", async () => {
+  const { first, sync } = await setUp();
+  await sync(first);
+  expect((await sync(first, { account: keys.viewAccountKey() })).balance().unverified).toBe(5n);
+});
+
 test("a description without Fog binds a store too", async () => {
   const options = { account: { rootEntropy: new Uint8Array(32).fill(3) }, store: memoryStore() };
   const { fog: _, ...withoutFog } = testnet;
