@@ -113,9 +113,13 @@ export class ApiKeys {
     return { key, secret };
   }
 
-  /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and any error from `create`. */
-  async change(id: string, settings: ApiKeySettings): Promise<ApiKey> {
-    return this.#replace(id, (key) => ({ ...key, maxFees: undefined, ...settings }));
+  /** Changes the settings that are present. @throws WalletServiceError `ApiKeyNotFound`, and any error from `create`. */
+  async change(id: string, changes: Partial<ApiKeySettings>): Promise<ApiKey> {
+    return this.#replace(id, (key) => {
+      // An unlisted token has the default maximum fee, which may be higher than the key's. The other limits allow it nothing.
+      const maxFees = changes.maxFees && new Map([...(key.maxFees ?? []), ...changes.maxFees]);
+      return { ...key, ...changes, ...(maxFees && { maxFees }) };
+    });
   }
 
   /** Revokes a key. @throws WalletServiceError `ApiKeyNotFound`, and any error from `create`. */

@@ -184,9 +184,9 @@ export class Guard implements Disposable {
     return created;
   }
 
-  /** Replaces a key's settings. @throws WalletServiceError `ApiKeyNotFound`, and any error from `createKey`. */
-  async changeKey(by: ApiKey, id: string, settings: ApiKeySettings): Promise<ApiKey> {
-    const changed = await this.#keys.change(id, settings);
+  /** Changes the settings that are present. @throws WalletServiceError `ApiKeyNotFound`, and any error from `createKey`. */
+  async changeKey(by: ApiKey, id: string, changes: Partial<ApiKeySettings>): Promise<ApiKey> {
+    const changed = await this.#keys.change(id, changes);
     await this.log.add({ by: by.id, action: "key_changed", subject: id });
     return changed;
   }

@@ -1,7 +1,12 @@
 import { z } from "zod";
 import * as about from "../shared/values/descriptions.ts";
 import { described, integer, listOf, object, text } from "../shared/values/results.ts";
-import { keySettingsRequest, toKeySettings } from "./key-settings-request.ts";
+import {
+  keyChangesRequest,
+  keySettingsRequest,
+  toKeyChanges,
+  toKeySettings,
+} from "./key-settings-request.ts";
 import { pageLimit, queryCount } from "./parameters.ts";
 import { apiKeyJson, approvalJson, auditEntryJson } from "./record-json.ts";
 import { defineRoute } from "./route.ts";
@@ -42,8 +47,9 @@ export const GUARD_ROUTES = [
     path: "/keys/change",
     operationId: "changeKey",
     tag: "API keys",
-    summary: "Replaces all settings of an API key.",
-    description: "That includes its scopes. Limits that you omit are removed.",
+    summary: "Changes the settings of an API key.",
+    description:
+      "A setting that you omit stays, and only `null` removes a limit. A setting that you pass is replaced as a whole, so list all of its scopes, tokens or addresses. Only `max_fees` keeps the tokens that you omit.",
     errors: {
       InvalidArgument: "No key would remain that can manage API keys.",
       ApiKeyNotFound: "The service has no API key with this id.",
@@ -52,11 +58,11 @@ export const GUARD_ROUTES = [
     needsUnrestrictedKey: true,
     request: z.strictObject({
       id: z.string().describe(about.apiKeyId),
-      settings: keySettingsRequest.describe("The key's complete new settings. Omitted limits are removed."),
+      settings: keyChangesRequest.describe("The settings to change. To remove a limit, set it to `null`."),
     }),
     response: object({ key: described(apiKeyJson, about.apiKey) }),
     handle: async ({ id, settings }, { guard, key }) => ({
-      key: await guard.changeKey(key, id, toKeySettings(settings)),
+      key: await guard.changeKey(key, id, toKeyChanges(settings)),
     }),
   }),
   defineRoute({

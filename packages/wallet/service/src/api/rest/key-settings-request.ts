@@ -43,7 +43,23 @@ export const keySettingsRequest = z.strictObject({
   created_at: ignored,
 });
 
-/** Returns every setting explicitly, so that updating a key clears any setting that the request omits. */
+/** The settings to change. An omitted one stays, and only `null` removes a limit. */
+export const keyChangesRequest = keySettingsRequest.partial({ name: true, scopes: true });
+
+/** Returns only the settings that a request names. A limit that it removes is present, and undefined. */
+export function toKeyChanges(body: z.output<typeof keyChangesRequest>): Partial<ApiKeySettings> {
+  return {
+    ...(body.name !== undefined && { name: body.name }),
+    ...(body.scopes !== undefined && { scopes: body.scopes }),
+    ...(body.calls_per_minute !== undefined && { callsPerMinute: body.calls_per_minute ?? undefined }),
+    ...(body.daily_limits !== undefined && { dailyLimits: body.daily_limits ?? undefined }),
+    ...(body.approval_above !== undefined && { approvalAbove: body.approval_above ?? undefined }),
+    ...(body.allowed_addresses !== undefined && { allowedAddresses: body.allowed_addresses ?? undefined }),
+    ...(body.max_fees !== undefined && { maxFees: body.max_fees ?? undefined }),
+  };
+}
+
+/** Returns the settings of a new key. */
 export function toKeySettings(body: z.output<typeof keySettingsRequest>): Required<ApiKeySettings> {
   return {
     name: body.name,

@@ -117,6 +117,29 @@ test("a listed key can be sent back as settings", async () => {
   expect((await shop.call("/keys/change", { id: key.id, settings: key })).body).toEqual({ key });
 });
 
+test("changing a key keeps the settings that are omitted, and removes only those that are null", async () => {
+  const limits = {
+    calls_per_minute: 60,
+    daily_limits: { 0: "500" },
+    approval_above: { 0: "10" },
+    allowed_addresses: [],
+    max_fees: { 0: "5", 1: "6" },
+  };
+  const { key } = (await shop.call("/keys", { ...KEY, ...limits })).body;
+  const change = async (settings: object) =>
+    (await shop.call("/keys/change", { id: key.id, settings })).body.key;
+  expect(await change(KEY)).toEqual(key);
+  expect(await change({ daily_limits: { 1: "900" }, max_fees: { 0: "7" } })).toEqual({
+    ...key,
+    daily_limits: { 1: "900" },
+    max_fees: { 0: "7", 1: "6" },
+  });
+  for (const name of Object.keys(limits)) {
+    await change(limits);
+    expect(await change({ [name]: null })).toEqual({ ...key, [name]: undefined });
+  }
+});
+
 test("a restriction in a header or in the body of a GET is rejected", async () => {
   const { url } = shop.served;
   const dryRun = await httpRequest(`${url}/keys`, { headers: { ...headers, "x-dry-run": "1" }, json: KEY });
