@@ -46,6 +46,7 @@ import { TrackedSubaddresses } from "./accounts/tracked-subaddresses.ts";
 import { BlockFollower, type FollowerOptions } from "./block-follower.ts";
 import { DepositFeed } from "./deposits/deposit-feed.ts";
 import type { DepositTimes } from "./deposits/deposit-times.ts";
+import { EarlierDeposits } from "./deposits/earlier-deposits.ts";
 import { removeRows, type Update } from "./indexing/account-index.ts";
 import { TableWriter } from "./indexing/table-writer.ts";
 import { hashTotals } from "./indexing/totals.ts";
@@ -111,6 +112,7 @@ export class OpenedEngine implements WalletEngine {
   readonly #accounts = new Map<string, ManagedAccount>();
   readonly #admitted = new AdmittedAccounts();
   readonly #feed: DepositFeed;
+  readonly #earlierDeposits: EarlierDeposits;
   readonly #follower: BlockFollower;
   readonly #balanceChecks: BalanceChecks;
   readonly #moves: InvoiceMoves | undefined;
@@ -130,12 +132,14 @@ export class OpenedEngine implements WalletEngine {
       if (!this.#closing.signal.aborted) this.#emit({ type: "unreachable", error });
     };
     const writer = new TableWriter<Update>(connection, onFailure);
+    this.#earlierDeposits = new EarlierDeposits(options);
     const feed = new DepositFeed(
       { connection, tables, writer },
       lastCursor,
       () => this.syncStatus,
       options.depositTimes,
       options.polledHeights,
+      this.#earlierDeposits,
     );
     const findAccount = (id: string) => accounts.get(id)?.opened;
     const horizon = new RestoreHorizon(options, {
@@ -269,6 +273,7 @@ export class OpenedEngine implements WalletEngine {
     try {
       await engine.#context.horizon.load(options.tombstoneDistance);
       await engine.#balanceChecks.load();
+      await engine.#earlierDeposits.load();
       await engine.invoices.load();
       for await (const record of listValues(options, tables.accounts)) await engine.#open(record);
       await engine.withdrawals.start();
@@ -338,6 +343,12 @@ export class OpenedEngine implements WalletEngine {
     return this.importAccount(
       { ...keys, isManagedByHardwareWallet: true, deviceAccountIndex: accountIndex },
       options,
+    );
+  }
+
+  omitDeposits(scopes: Parameters<WalletEngine["omitDeposits"]>[0]): Promise<void> {
+    return this.#earlierDeposits.add(
+      scopes.map((scope) => ({ ...scope, keys: importedKeys(scope.keys, undefined) })),
     );
   }
 
@@ -468,8 +479,8 @@ export class OpenedEngine implements WalletEngine {
       const fog = options.fog ?? (isNew ? networkFog : undefined);
       const value = { ...newRecord(imported, { ...options, ...(fog && { fog }) }, isNew), migratedId };
       // A restore may have lost the whole account, and a source of a migration is as old as its last use.
-      if (isNew || (origin === "imported" && options.nextSubaddressIndex !== undefined))
-        value.restoresWhenIndexKnown = this.#context.horizon.restoreCount;
+      const isIndexKnown = isNew || (origin === "imported" && options.nextSubaddressIndex !== undefined);
+      if (isIndexKnown) value.restoresWhenIndexKnown = this.#context.horizon.restoreCount;
       const { mainAddress } = value;
       const owner = { id: migratedId ?? accountIdOf(mainAddress), keys: keysOf(value), mainAddress };
       const sameId = this.#accounts.get(owner.id);
@@ -492,7 +503,9 @@ export class OpenedEngine implements WalletEngine {
       try {
         // Rescan unless the account is new. If the account was removed earlier, its synced state is still stored, and
         // that state may start at a later block.
-        return await this.#open(value, options.nextSubaddressIndex, !isNew);
+        const account = await this.#open(value, options.nextSubaddressIndex, !isNew);
+        if (isIndexKnown) account.nextIndex.noteStatement();
+        return account;
       } catch (error) {
         // An account that cannot be opened would prevent the service from restarting.
         await this.#erase(owner.id);

@@ -88,6 +88,7 @@ export function engineForKey(engine: WalletEngine, guard: PayoutGuard, payer: Pa
     nextDeposit: (...args) => engine.nextDeposit(...args),
     watch: (listener) => engine.watch(listener),
     takeOver: operatorOnly,
+    omitDeposits: operatorOnly,
     changePassphrase: operatorOnly,
     close: operatorOnly,
     [Symbol.asyncDispose]: operatorOnly,

@@ -79,6 +79,11 @@ export interface WalletEngine extends AsyncDisposable {
    * scanned the blocks of `snapshot`, the engine logs whether its balances match.
    */
   takeOver(account: TakenAccount): Promise<ServiceAccount>;
+  /**
+   * @internal Keeps the deposits that other wallet software has reported out of the feed, unless it already lists them.
+   * Call it before their accounts are added.
+   */
+  omitDeposits(scopes: readonly (SourceScope & { readonly keys: ImportedKeys })[]): Promise<void>;
   /** Removes an account with its addresses and transaction logs. Published deposits stay in the feed. */
   removeAccount(id: string): Promise<void>;
   /**
@@ -198,7 +203,7 @@ export interface AccountOptions {
    * for a new account.
    */
   readonly firstBlockIndex?: BlockIndex;
-  /** Addresses below this index count as assigned. Defaults to 2, which a restored store treats as in doubt. */
+  /** Addresses below this index count as assigned. Without it, the account assigns none before its scan. */
   readonly nextSubaddressIndex?: bigint;
   /** Selects caller-named indices, and tracks all subaddresses below this index without assigning them. */
   readonly subaddressIndexLimit?: bigint;
@@ -275,7 +280,7 @@ export interface ServiceAccount {
   readonly nextBlockIndex: BlockIndex;
   /** The index of the next address to assign. */
   readonly nextSubaddressIndex: bigint;
-  /** Whether a restore may have lost assignments, and `setNextSubaddressIndex` has not been called since. */
+  /** Whether a restore or a payment to an unassigned address has followed the last `setNextSubaddressIndex`. */
   readonly isNextIndexInDoubt: boolean;
   /** The number of caller-named addresses and an index above all of them, or undefined if assignment is sequential. */
   readonly namedAddresses?: { readonly count: number; readonly indexLimit: bigint } | undefined;
@@ -310,11 +315,12 @@ export interface ServiceAccount {
    * comments later calls can supply.
    *
    * @throws WalletServiceError `InvalidArgument` if payments to the address might not be found, if the index
-   * has another comment, or if the account needs the other kind of assignment.
+   * has another comment, or if the account needs the other kind of assignment; `NotSynced` if the account has yet to scan
+   * for payments to its next address.
    */
   assignAddress(comment?: string, index?: bigint): Promise<AssignedAddress>;
   /**
-   * Assigns every address below `next`, and lets the account assign sequentially again after a restore.
+   * Assigns every address below `next`, and lets the account assign sequentially again if that index was in doubt.
    *
    * @throws WalletServiceError `InvalidArgument` if the next index is in doubt and an address from `next` on is
    * assigned, if it is not in doubt and the account uses caller-named indices, or if the service cannot track that many
@@ -448,3 +454,9 @@ export interface ServiceAccount {
    */
   syncWithHardwareWallet(): Promise<void>;
 }
+
+/** @internal The blocks and subaddresses that other wallet software has scanned. */
+export type SourceScope = Pick<
+  SourceSnapshot,
+  "firstBlock" | "blockCount" | "firstSubaddress" | "lastSubaddress"
+>;

@@ -21,10 +21,11 @@ import { addWalletServiceKeyCommands } from "./api-keys.ts";
 import { addApprovalCommands } from "./approvals.ts";
 import { findLedgerOnlyConflict, isSpecified } from "./ledger-only.ts";
 import { addMaintenanceCommands } from "./maintenance.ts";
+import { temporaryDirectoryOption } from "./migration-source.ts";
 import { networkInEnvironment } from "./network-in-environment.ts";
 import type { WalletServiceOptions } from "./run-service.ts";
 import { impliedNetwork } from "./service-network.ts";
-import { databaseUrlOption } from "./store-location.ts";
+import { databaseUrlOption, requireOneStore } from "./store-location.ts";
 import { addWebhookCommands } from "./webhooks.ts";
 
 type MergingLimits = NonNullable<WalletServiceOptions["merge"]>;
@@ -120,6 +121,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       "--take-over <path>",
       "migrate accounts, history and pending payments from full-service's database file or mobilecoind's directory (password: $MC_TAKE_OVER_PASSWORD)",
     )
+    .addOption(temporaryDirectoryOption())
     .option(
       "--tx-source-url <archive...>",
       "sync a local ledger from this block archive, which need not be trusted; may be repeated",
@@ -266,6 +268,7 @@ export function addWalletServiceCommand(program: Command, { terminal }: CommandC
       const conflict =
         (parsed.ledgerOnly ? findLedgerOnlyConflict(command) : undefined) ?? conflictOf(parsed);
       if (conflict !== undefined) command.error(`error: ${conflict}`);
+      await requireOneStore(command);
       const network = networkOf(parsed);
       if (lacksNetwork(parsed)) {
         command.error(

@@ -46,3 +46,17 @@ test("backs up a running service, restores the backup, and changes its passphras
   await using restored = await startWalletService({ ...options, folder: copy!, passphrase: "second" });
   expect(restored.engine.accounts.map((account) => account.id)).toEqual([id]);
 });
+
+test("MC_WALLET_DATABASE_URL never replaces the store in the directory that --wallet-db names", async () => {
+  const [original, copy, file] = ["original", "copy", "backup"].map((name) => join(directory, name));
+  const options = { network: new MemoryLedger(), port: 0, noApiKey: true, scryptCostLog2: 4 };
+  await (await startWalletService({ ...options, folder: original!, passphrase: "first" })).close();
+  vi.stubEnv("MC_WALLET_DATABASE_URL", `postgres:///wallet?host=${encodeURIComponent(directory)}`);
+  vi.stubEnv("MC_PASSWORD", "first");
+  vi.stubEnv("MC_CHANGED_PASSWORD", "second");
+  await run("backup", file!, "--wallet-db", original!);
+  expect(await run("restore", file!, "--wallet-db", copy!)).toContain(`restored to ${copy}`);
+  expect(await run("mark-restored", "--wallet-db", copy!)).toContain(`marked ${copy}`);
+  expect(await run("change-passphrase", "--wallet-db", copy!)).toContain("passphrase changed");
+  await expect(run("--offline", "--wallet-db", copy!)).rejects.toThrow("selects another store");
+});

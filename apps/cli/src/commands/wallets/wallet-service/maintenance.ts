@@ -1,11 +1,17 @@
 import type { RestoreOptions } from "@mobilecoin-ts/wallet-service";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import { printLine, type Terminal } from "../../../terminal/terminal.ts";
-import { previewMigration } from "./migration-source.ts";
-import { databaseUrlOption, type StoreOptions, storeLocationOf, storeNameOf } from "./store-location.ts";
+import { type MigrationOptions, previewMigration, temporaryDirectoryOption } from "./migration-source.ts";
+import {
+  databaseUrlOption,
+  readStoreOptions,
+  type StoreOptions,
+  storeLocationOf,
+  storeNameOf,
+} from "./store-location.ts";
 
 /** The options inherited from the `wallet-service` command. */
-interface PassphraseOptions extends StoreOptions {
+interface PassphraseOptions {
   readonly passphraseFile?: string;
   readonly newPassphraseFile?: string;
 }
@@ -31,7 +37,10 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
     service
       .command(name)
       .description(description)
-      .option("--wallet-db <folder>", "directory of the wallet store (default: wallet-service)")
+      .option(
+        "--wallet-db <folder>",
+        "directory of the wallet store, even if $MC_WALLET_DATABASE_URL is set (default: wallet-service)",
+      )
       .addOption(databaseUrlOption());
   add("backup", "back up the wallet store to one encrypted file, even while the service is running")
     .argument("<file>", "backup file; an existing file is replaced only once the new backup is complete")
@@ -39,18 +48,18 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
       "after",
       "\nNeither backup nor restore needs the passphrase, but the restored service does.\n",
     )
-    .action(async (file: string, _options: unknown, command: Command) => {
+    .action(async (file: string) => {
       const { backUpWalletService } = await import("@mobilecoin-ts/wallet-service");
-      const location = storeLocationOf(command.optsWithGlobals<StoreOptions>());
+      const location = storeLocationOf(readStoreOptions(service));
       printLine(terminal, `${await backUpWalletService(location, file)} records in ${file}`);
     });
   add("restore", "restore a backup into a directory or database that has no wallet")
     .argument("<file>", "backup file to restore")
     .addOption(createLifetimeOption())
     .addHelpText("after", SECOND_SERVICE_HELP + LIFETIME_HELP)
-    .action(async (file: string, restore: RestoreOptions, command: Command) => {
+    .action(async (file: string, restore: RestoreOptions) => {
       const { restoreWalletService } = await import("@mobilecoin-ts/wallet-service");
-      const options = command.optsWithGlobals<StoreOptions>();
+      const options = readStoreOptions(service);
       await restoreWalletService(file, storeLocationOf(options), restore);
       printLine(terminal, `restored to ${storeNameOf(options)}`);
     });
@@ -63,9 +72,9 @@ export function addMaintenanceCommands(service: Command, terminal: Terminal): vo
       "after",
       `${SECOND_SERVICE_HELP}${LIFETIME_HELP}To replace the lifetime of an earlier restore, run this command with the option, and restart the service.\n`,
     )
-    .action(async (restore: RestoreOptions, command: Command) => {
+    .action(async (restore: RestoreOptions) => {
       const { markWalletServiceRestored } = await import("@mobilecoin-ts/wallet-service");
-      const options = command.optsWithGlobals<StoreOptions>();
+      const options = readStoreOptions(service);
       await markWalletServiceRestored(storeLocationOf(options), restore);
       printLine(terminal, `marked ${storeNameOf(options)} as restored; this applies from the next start`);
     });
@@ -91,7 +100,7 @@ was encrypted with such characters still opens. To remove them, pass its file as
     .action(async (_options: unknown, command: Command) => {
       const { changeWalletServicePassphrase } = await import("@mobilecoin-ts/wallet-service");
       const { readNewPassphrase, readPassphrases, tryPassphrases } = await import("./passphrase.ts");
-      const options = command.optsWithGlobals<PassphraseOptions>();
+      const options = { ...command.optsWithGlobals<PassphraseOptions>(), ...readStoreOptions(service) };
       const current = await readPassphrases(storeLocationOf(options), options.passphraseFile, terminal);
       const next = await readNewPassphrase(options.newPassphraseFile, terminal);
       await tryPassphrases(current, (passphrase) =>
@@ -129,6 +138,7 @@ An account assigns no address sequentially until you call set_next_subaddress_in
     .command("preview")
     .description("run the checks of --take-over and show what it would migrate, without changing anything")
     .argument("<path>", "full-service's database file, or mobilecoind's database directory")
+    .addOption(temporaryDirectoryOption())
     .addHelpText(
       "after",
       `
@@ -138,6 +148,7 @@ The path may be a symbolic link. full-service 2 and mobilecoind up to 8.0 are su
 From full-service, the migration copies accounts with their ids and recovery phrases, view-only accounts with their key images,
 addresses with their comments, gift codes, and signed transactions with their logs. Pending payments are resubmitted if necessary.
 From mobilecoind, it copies monitors with their ids and accounts, and the record of which outputs it tried to spend.
+The deposit feed omits the deposits that the old software has found.
 
 Repeating --take-over is harmless: an interrupted migration resumes, nothing is imported twice, and removed items stay removed.
 To get a removed account's history back, import its keys, and start with --take-over again.
@@ -146,7 +157,7 @@ The preview does not know the service's options. A service without a ledger reje
 If that happens, start it with a ledger, and the migration resumes.
 `,
     )
-    .action((path: string) => previewMigration(path, terminal));
+    .action((path: string) => previewMigration(path, service.opts<MigrationOptions>(), terminal));
 }
 
 function createLifetimeOption(): Option {

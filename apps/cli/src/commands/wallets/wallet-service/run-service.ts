@@ -26,7 +26,7 @@ import { runServer, type ServerRun } from "../../../server/server-options.ts";
 import { warnIfSyncUnfinished } from "../../../terminal/kept-blocks.ts";
 import { normalizeApiKey } from "../../../terminal/secret-text.ts";
 import { printLine, type Terminal } from "../../../terminal/terminal.ts";
-import { readWalletToMigrate } from "./migration-source.ts";
+import { type MigrationOptions, readWalletToMigrate } from "./migration-source.ts";
 import { changedPassphrase, type Passphrases, readPassphrases, tryPassphrases } from "./passphrase.ts";
 import { offlineChainId, type ServiceNetworkOptions, serviceNetwork } from "./service-network.ts";
 import { type StoreOptions, storeLocationOf, storeNameOf } from "./store-location.ts";
@@ -35,6 +35,7 @@ export interface WalletServiceOptions
   extends NetworkSourceOptions,
     ServiceNetworkOptions,
     StoreOptions,
+    MigrationOptions,
     DeviceOptions {
   readonly leaseSeconds: number;
   readonly ledgerOnly?: boolean;
@@ -145,7 +146,7 @@ async function serve(
     async start(parts) {
       const { keep, stop, logger } = parts;
       using migrationSource =
-        options.takeOver === undefined ? undefined : await readWalletToMigrate(options.takeOver);
+        options.takeOver === undefined ? undefined : await readWalletToMigrate(options.takeOver, options);
       if (options.standby)
         printLine(terminal, `Standby: waiting until no other service is using ${storeNameOf(options)}`);
       const served = await openSources(options, settings, parts);

@@ -107,23 +107,6 @@ export function requireNameable(
 }
 
 /**
- * Checks that no customer can have an account's next address already. The ledger cannot prove this after a restore,
- * because a customer may not have paid yet.
- *
- * @throws WalletServiceError `InvalidArgument`
- */
-export function requireKnownNextIndex({ id, isNextIndexInDoubt }: ServiceAccount): void {
-  if (!isNextIndexInDoubt) return;
-  throw new WalletServiceError(
-    "InvalidArgument",
-    "the store was restored, so a customer may already have this account's next address: " +
-      "if the account assigns its addresses sequentially, call `set_next_subaddress_index` at /wallet/v2 with a `next_subaddress_index` above every index that it has ever assigned. " +
-      "Until then, assign_address_for_account needs subaddress_index",
-    { data: { id } },
-  );
-}
-
-/**
  * Checks the next index that an operator has specified.
  *
  * @param min The lowest index that is acceptable.

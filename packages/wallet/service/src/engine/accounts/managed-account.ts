@@ -18,6 +18,7 @@ import { WalletServiceError } from "../../model/error.ts";
 import { type AccountKeys, type AccountRecord, keysOf } from "../../model/records/account-record.ts";
 import { findEndTime } from "../../model/records/invoice-record.ts";
 import { accountIdOf } from "../../model/txo-id.ts";
+import { read } from "../../storage/database/program.ts";
 import { MigratedRows } from "../../storage/migrated-rows.ts";
 import {
   AssignedAddresses,
@@ -29,13 +30,8 @@ import { findEarliest } from "../ledger/starting-block.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { AccountWallet } from "../wallet/account-wallet.ts";
 import { AccountInvoices } from "./account-invoices.ts";
-import {
-  requireKnownNextIndex,
-  requireNameable,
-  requireNextIndex,
-  requirePayable,
-  requireVisibleToFog,
-} from "./admission.ts";
+import { requireNameable, requireNextIndex, requirePayable, requireVisibleToFog } from "./admission.ts";
+import { NextIndex } from "./next-index.ts";
 import { type Range, TrackedSubaddresses, withRange } from "./tracked-subaddresses.ts";
 
 const U64_LIMIT = 1n << 64n;
@@ -57,6 +53,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   readonly mainAddress: PublicAddress;
   readonly assigned: AssignedAddresses;
   readonly invoices: AccountInvoices;
+  readonly nextIndex: NextIndex;
   readonly #tracked: TrackedSubaddresses;
   readonly #context: ManagedAccountContext;
   readonly #queue = new TaskQueue();
@@ -80,6 +77,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     this.#context = context;
     this.assigned = assigned;
     this.invoices = invoices;
+    this.nextIndex = new NextIndex(this, context);
     this.#tracked = tracked;
     this.#opened = opened;
     this.id = opened.owner.id;
@@ -117,7 +115,11 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     );
     const invoices = new AccountInvoices(context, owner.keys, tracked);
     await invoices.load();
-    const opened = await AccountWallet.open(walletOwner(record, owner, invoices, context), context, rescans);
+    const opened = await AccountWallet.open(
+      walletOwner(record, { ...owner, assigned }, invoices, context),
+      context,
+      rescans,
+    );
     const account = new ManagedAccount(record, context, assigned, tracked, opened, invoices);
     // The wallet's state and the rows are saved separately, so a crash may have applied a removal to only one of them.
     if (record.isRecovering) opened.markRowsStale();
@@ -189,9 +191,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   get isNextIndexInDoubt(): boolean {
-    const { restoresWhenIndexKnown = 0n, subaddressIndexLimit, mayBeSequential } = this.#record;
-    if (subaddressIndexLimit !== undefined && !mayBeSequential) return false;
-    return restoresWhenIndexKnown !== this.#context.horizon.restoreCount;
+    return this.nextIndex.doubt !== undefined;
   }
 
   get namedAddresses(): ServiceAccount["namedAddresses"] {
@@ -280,11 +280,15 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   async assignAddress(comment?: string, index?: bigint): Promise<AssignedAddress> {
+    requirePayable(this, index ?? this.assigned.next);
+    // An idle account does not sync again when the network's height becomes known.
+    await this.nextIndex.checkScan();
+    const deadline = index === undefined ? await this.nextIndex.awaitScan() : 0;
     if (this.#tracked.room <= 0 && !this.isTracked(index ?? this.assigned.next))
       await this.#context.makeRoom(this);
     const assigned = await this.#queue.run(async () => {
       const assigned = await (index === undefined
-        ? this.#assignNext(comment)
+        ? this.#assignNext(comment, deadline)
         : this.#assignAt(index, comment));
       this.#opened.lookAt(assigned.subaddressIndex);
       return assigned;
@@ -302,14 +306,20 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
       requireNextIndex(next, isNextIndexInDoubt ? end : 0n);
       await this.#assignBefore(next);
       // The record is stored last, so that the doubt outlasts a crash.
-      const restoresWhenIndexKnown = this.#context.horizon.restoreCount;
-      await this.#change({
-        subaddressIndexLimit: undefined,
-        mayBeSequential: undefined,
-        restoresWhenIndexKnown,
-      });
+      await this.#change({ subaddressIndexLimit: undefined, ...this.nextIndex.describeStatement() });
+      this.nextIndex.noteStatement();
     });
     await this.#context.writer.flush();
+  }
+
+  /** Records what a finished sync has shown about the next index. */
+  async reviewNextIndex(): Promise<void> {
+    await this.nextIndex.checkScan();
+    if (!this.nextIndex.hasUnstoredDoubt) return;
+    // An assignment in progress tracks its addresses before it stores them.
+    await this.#queue.run(async () => {
+      if (this.nextIndex.hasUnstoredDoubt) await this.#storeDoubt();
+    });
   }
 
   /**
@@ -436,18 +446,32 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     return this.#deviceSync;
   }
 
-  #assignNext(comment = ""): Promise<AssignedAddress> {
-    const index = this.assigned.next;
-    requirePayable(this, index);
-    requireKnownNextIndex(this);
-    if (this.namedAddresses !== undefined) throw indexRequired();
-    this.#tracked.add({ first: index, last: index });
-    return this.assigned.assign(comment);
+  async #assignNext(comment: string | undefined, deadline: number): Promise<AssignedAddress> {
+    for (;;) {
+      const index = this.assigned.next;
+      this.nextIndex.requireKnown();
+      if (this.namedAddresses !== undefined) throw indexRequired();
+      this.#tracked.add({ first: index, last: index });
+      if (this.#tracked.queriesFogView) await this.nextIndex.searchFog(index, deadline);
+
+      const isPaid = await this.#isNextPaid();
+      this.nextIndex.requireKnown();
+      if (!isPaid) return this.assigned.assign(comment ?? "");
+      // The operator has stated an index that is too low, and this address belongs to an earlier customer.
+      await this.#assignBefore(index + 1n);
+    }
+  }
+
+  async #isNextPaid(): Promise<boolean> {
+    const { assigned, opened } = this;
+    if (opened.unassigned.hasOrphaned(assigned.nextSpendPublicKey)) return true;
+    const { connection, writer } = this.#context;
+    await writer.flush();
+    return read(connection, opened.index.outputs.hasPayment(assigned.next));
   }
 
   async #assignAt(index: bigint, comment: string | undefined): Promise<AssignedAddress> {
     requireNameable(this, index);
-    requirePayable(this, index);
     if (this.namedAddresses === undefined && this.assigned.next > FIRST_NAMED_INDEX) {
       // The caller repeats a sequential assignment, so the lost service had also assigned every lower index.
       await this.#assignBefore(index + 1n);
@@ -460,9 +484,14 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     if (this.#record.subaddressIndexLimit === undefined)
       await this.#change({
         subaddressIndexLimit: FIRST_NAMED_INDEX,
-        mayBeSequential: this.isNextIndexInDoubt || undefined,
+        hasStoredDoubt: this.isNextIndexInDoubt || this.nextIndex.awaitsScan || undefined,
       });
     return this.assigned.assignAt(index, comment);
+  }
+
+  /** Makes a doubt about the next index outlast the payments that caused it, which an assignment or a rescan hides. */
+  async #storeDoubt(): Promise<void> {
+    if (this.isNextIndexInDoubt && !this.#record.hasStoredDoubt) await this.#change({ hasStoredDoubt: true });
   }
 
   /** Assigns and tracks the missing addresses below `end`, without comments. */
@@ -470,6 +499,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
     const range = { first: this.assigned.next, last: end - 1n };
     if (range.first > range.last) return;
     this.#tracked.add(range);
+    await this.#storeDoubt();
     // A failed write can leave some of the addresses assigned, so all of them are tracked first.
     for (const part of this.#tracked.split([range])) this.#opened.lookAt(part);
     await this.assigned.assignBefore(end);
@@ -492,6 +522,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
   async #rescan(changes: Partial<AccountRecord>): Promise<void> {
     this.#opened.requireNotReverted();
+    await this.#storeDoubt();
     await this.#opened.close();
     // A rescan discards the outputs that a recovery scan found, so the recovery scan must run again.
     const isRecovering = this.#record.isRecovering || this.coverage.kind === "recovered";
@@ -537,7 +568,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
 
 function walletOwner(
   record: AccountRecord,
-  { id, keys, mainAddress }: Pick<ManagedAccount, "id" | "keys" | "mainAddress">,
+  { id, keys, mainAddress, assigned }: Pick<ManagedAccount, "id" | "keys" | "mainAddress" | "assigned">,
   invoices: AccountInvoices,
   { ledger }: ManagedAccountContext,
 ) {
@@ -558,6 +589,7 @@ function walletOwner(
     earlierSubaddresses: usesFogHistory ? invoices.tracked.limitToFog().split() : undefined,
     subaddresses: invoices.tracked.split(),
     external: invoices,
+    isAssigned: (index: bigint) => assigned.has(index),
     onOpen: (opened: AccountWallet) => invoices.completeHistory(opened),
   };
 }

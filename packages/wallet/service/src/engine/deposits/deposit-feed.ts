@@ -16,6 +16,7 @@ import type { IndexContext } from "../indexing/account-index.ts";
 import type { BlockClassifier, Verdict } from "../indexing/block-classifier.ts";
 import type { AccountWallet, OpenedAccount } from "../wallet/account-wallet.ts";
 import type { DepositTimes } from "./deposit-times.ts";
+import type { EarlierDeposits } from "./earlier-deposits.ts";
 import { FeedOrder } from "./feed-order.ts";
 import type { PolledHeights } from "./polled-heights.ts";
 
@@ -42,6 +43,7 @@ export class DepositFeed {
   readonly #order: FeedOrder;
   readonly #times: DepositTimes;
   readonly #polls: PolledHeights;
+  readonly #earlier: EarlierDeposits;
   /** The outputs that are held back because a synced account or the watcher has not scanned their block yet. */
   #waiting: readonly Arrival[] = [];
   /** The payments in `#waiting` whose time decides whether they missed an invoice's expiry. Other outputs pass them. */
@@ -58,7 +60,9 @@ export class DepositFeed {
     readStatus: () => FeedStatus,
     times: DepositTimes,
     polls: PolledHeights,
+    earlier: EarlierDeposits,
   ) {
+    this.#earlier = earlier;
     this.#polls = polls;
     this.#times = times;
     this.#context = context;
@@ -237,6 +241,12 @@ export class DepositFeed {
     const decided: Arrival[] = [];
     for (const arrival of arrivals) {
       const { opened, txo } = arrival;
+      if (this.#earlier.has(opened.owner.keys, txo)) {
+        verdicts.set(arrival, "internal");
+        decided.push(arrival);
+        continue;
+      }
+
       const { blockIndex, amount } = txo;
       const name = `${opened.owner.id} ${blockIndex} ${amount.tokenId}`;
       const classifier =

@@ -53,7 +53,7 @@ test("lists each deposit once and in ledger order, across restarts and rescans",
   network.fund(exchange.subaddress(4n), [5n]);
   network.fund(exchange.subaddress(2n), [6n]);
   await readOn(engine, 5);
-  expect((await account.assignAddress("late")).subaddressIndex).toBe(4n);
+  expect((await account.assignAddress("late", 4n)).subaddressIndex).toBe(4n);
   await readOn(engine, 6);
   expect((await engine.reads.deposits()).at(-1)).toMatchObject({
     comment: "late",
@@ -114,7 +114,7 @@ test("a cursor resumes on a service that learns of an address late, and redelive
   expect(await startingCursor(source, cursor, true)).toBeUndefined();
   expect(await source.read(undefined, 1)).toEqual(await depositSource(first).read(undefined, 1));
 
-  await account.assignAddress();
+  await account.setNextSubaddressIndex(4n);
   await synced(restored, network);
   expect(await startingCursor(source, cursor, true)).toBe(cursor);
   await readOn(restored, 4);

@@ -105,6 +105,11 @@ export class AssignedAddresses {
     return this.#next;
   }
 
+  /** The 32-byte spend public key of the next address to assign. */
+  get nextSpendPublicKey(): Uint8Array {
+    return this.#spendPublicKeys(this.#next, 1)[0]!;
+  }
+
   /** Assigns the next address, and returns it once it is stored. */
   assign(comment: string): Promise<AssignedAddress> {
     return this.#writes.run(async () => {

@@ -74,6 +74,12 @@ export class OutputIndex {
     return found.filter(({ account }) => account === this.#account).map(({ value }) => value);
   }
 
+  /** Returns whether a tracked subaddress has ever received an output. */
+  *hasPayment(subaddressIndex: bigint): Read<boolean> {
+    const subaddress = this.#hash("subaddress", subaddressIndex);
+    return (yield* this.#tables.outputs.take({ subaddress }, 1)).length > 0;
+  }
+
   *findByKeyImages(keyImages: readonly Uint8Array[]): Read<OwnTxo[]> {
     const where = { key_image: keyImages.map((keyImage) => this.#hash("key image", keyImage)) };
     return (yield* this.#tables.outputs.find(where)).map(({ value }) => value);

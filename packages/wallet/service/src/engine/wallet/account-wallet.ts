@@ -34,6 +34,7 @@ import type { FailureFinality } from "./failure-finality.ts";
 import type { HardwareWallet } from "./hardware-wallet.ts";
 import type { RestoreHorizon } from "./restore-horizon.ts";
 import { readSubmittedInputs, StoredKeyImages } from "./stored-key-images.ts";
+import { UnassignedPayments } from "./unassigned-payments.ts";
 
 /** The number of blocks after which an idle wallet syncs in full and saves its state. It bounds the rescan after a crash. */
 const BLOCKS_PER_SAVE = 128n;
@@ -90,6 +91,7 @@ export interface WalletOwner {
   readonly subaddresses: readonly Subaddresses[];
   readonly earlierSubaddresses: OpenWalletOptions["earlierSubaddresses"];
   readonly external: ExternalSubaddresses;
+  readonly isAssigned: (subaddressIndex: bigint) => boolean;
   /** Called as the last step of opening the wallet. */
   readonly onOpen: (opened: AccountWallet) => Promise<void>;
 }
@@ -118,6 +120,7 @@ export class AccountWallet {
   readonly txos: AccountTxos;
   readonly index: AccountIndex;
   readonly deposits: AccountDeposits;
+  readonly unassigned: UnassignedPayments;
   readonly payments: PaymentIndexer;
   /** Whether the wallet opened without a synced state, or after the service had used another source of outputs. */
   readonly isFirstSync: boolean;
@@ -162,6 +165,7 @@ export class AccountWallet {
     this.wallet = wallet;
     this.skipsBlocks = this.scanStart > owner.firstBlock;
     this.txos = new AccountTxos(!(owner.keys instanceof AccountKey), (txo) => this.isChecking(txo));
+    this.unassigned = new UnassignedPayments(wallet, owner.isAssigned);
     this.#context = context;
     this.#keyImages = new StoredKeyImages(owner, context, wallet, this.txos, expectedInputs);
     this.savedBlockCount = wallet.blockCount;
@@ -206,6 +210,7 @@ export class AccountWallet {
       output: ({ output }) => {
         const txo: OwnTxo = output;
         this.#keyImages.noteOutput(txo);
+        this.unassigned.note(txo);
         // Without key images, the only sign of a spend is its change, which never has a sender memo.
         const mayBeChange = stateOf(txo) === "unverified" && txo.memoPayload?.[0] !== SENDER_MEMO_CATEGORY;
         this.#add({ txo, isExternal: mayBeChange || (txo.spentIn !== undefined && !this.txos.isHeld(txo)) });
@@ -323,6 +328,13 @@ export class AccountWallet {
    */
   get hasCaughtUp(): boolean {
     return this.index.totals.hasCaughtUp || this.#reachesNetwork(this.wallet.blockCount);
+  }
+
+  /** Whether the wallet has scanned the blocks that the network had when the wallet was opened. */
+  get hasReachedNetwork(): boolean {
+    return (
+      this.#reachesNetwork(this.wallet.blockCount) && this.#settledCount !== undefined && !this.skipsBlocks
+    );
   }
 
   /** Whether the logs have been checked against those blocks, and against the ledger since the service started. */

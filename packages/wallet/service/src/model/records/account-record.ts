@@ -38,8 +38,13 @@ export interface AccountRecord {
   readonly subaddressIndexLimit?: bigint | undefined;
   /** The store's count of restores when the account's next index was last known to be right. Defaults to 0. */
   readonly restoresWhenIndexKnown?: bigint | undefined;
-  /** Set if the first named index followed a restore, so that it may have repeated a lost sequential assignment. */
-  readonly mayBeSequential?: boolean | undefined;
+  /** The number of blocks whose payments to unassigned addresses were known when the next index was last stated. */
+  readonly blocksWhenIndexKnown?: bigint | undefined;
+  /**
+   * Set if the next index stays in doubt although its cause may no longer be visible. The named indices of such an account
+   * may be repeats of lost sequential assignments.
+   */
+  readonly hasStoredDoubt?: boolean | undefined;
   /** Whether a rescan is in progress. */
   readonly isResyncing: boolean;
   /** Whether the account has caught up with the ledger since it was added or last rescanned. */
@@ -77,7 +82,8 @@ export const accountRecordCodec: Codec<AccountRecord> = message("Account", {
   subaddressIndexLimit: f.uint64(17, { optional: true }),
   startingBlock: f.uint64(18, { optional: true }),
   restoresWhenIndexKnown: f.uint64(19, { optional: true }),
-  mayBeSequential: f.bool(20, { optional: true }),
+  hasStoredDoubt: f.bool(20, { optional: true }),
+  blocksWhenIndexKnown: f.uint64(21, { optional: true }),
 });
 
 /** Decodes the keys in an account record. @throws WireError */

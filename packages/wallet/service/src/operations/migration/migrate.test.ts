@@ -12,9 +12,10 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { AccountKey, generateMnemonic } from "@mobilecoin-ts/account";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { WalletEngine } from "../../model/engine.ts";
 import { writeFullServiceDatabase } from "../../testing/full-service-database.ts";
 import { memoryDatabase } from "../../testing/test-database.ts";
-import { FEE, inStep, ledgerOfStrangers, MOB, testEngine } from "../../testing/test-engine.ts";
+import { FEE, inStep, ledgerOfStrangers, MOB, synced, testEngine } from "../../testing/test-engine.ts";
 import { readFullService } from "./full-service/read-full-service.ts";
 import { takeOver } from "./migrate.ts";
 import { readMobilecoind } from "./mobilecoind/read-mobilecoind.ts";
@@ -57,8 +58,8 @@ describe("full-service", () => {
     const before = contentOf(directory);
     const database = memoryDatabase();
     await using engine = await testEngine({ network, database });
-    for (let time = 0; time < 2; time++) {
-      using wallet = readFullService(path);
+    for (const temporaryDirectory of [directory, undefined]) {
+      using wallet = readFullService(path, "", temporaryDirectory);
       expect(wallet.accounts[0]!.summary).toMatchObject({ transactionCount: 2, openCount: 1, name: "hot" });
       expect(wallet.accounts[0]!.summary.unspent).toEqual(new Map([[0n, 6n * MOB - MOB / 2n - FEE]]));
       const [account, older, cold] = await takeOver(engine, wallet);
@@ -81,8 +82,36 @@ describe("full-service", () => {
     // There are exactly two payments.
     const { unspent, secreted } = engine.account(id).balances().get(0n)!;
     expect([unspent, secreted]).toEqual([5n * MOB - 2n * (await logs())[0]!.fee.value, MOB]);
-    const deposits = (await engine.reads.deposits()).filter(({ accountId }) => accountId === id);
-    expect(deposits.map(({ amount }) => amount.value)).toEqual([MOB, 2n * MOB, 3n * MOB]);
+  });
+
+  test("lists only the deposits that full-service has not reported, even after a restart and an import", async () => {
+    const network = ledgerOfStrangers();
+    const accountKey = AccountKey.random();
+    const path = join(directory, "wallet.db");
+    {
+      await using old = await testEngine({ network });
+      await old.importAccount({ accountKey }, { nextSubaddressIndex: 3n });
+      for (const index of [0n, 3n, 2n]) network.fund(accountKey.subaddress(index), [MOB + index]);
+      await synced(old, network);
+      await writeFullServiceDatabase(path, old);
+    }
+    network.fund(accountKey.subaddress(2n), [5n * MOB]);
+    const database = memoryDatabase();
+    const listDeposits = async (engine: WalletEngine) => {
+      await synced(engine, network);
+      return (await engine.reads.deposits()).map(({ amount }) => amount.value);
+    };
+    {
+      await using engine = await testEngine({ network, database });
+      using wallet = readFullService(path);
+      const [account] = await takeOver(engine, wallet);
+      expect(await listDeposits(engine)).toEqual([5n * MOB]);
+      await engine.removeAccount(account!.id);
+    }
+    await using engine = await testEngine({ network, database });
+    await engine.importAccount({ accountKey }, { nextSubaddressIndex: 4n });
+    // full-service had the payment to index 3 only as an orphaned output.
+    expect(await listDeposits(engine)).toEqual([5n * MOB, MOB + 3n]);
   });
 
   /**
@@ -140,6 +169,21 @@ describe("mobilecoind", () => {
     expect(await takeOver(engine, few)).toEqual([accounts[1]]);
     expect(engine.accounts).toHaveLength(1);
     expect(readdirSync(join(directory, "db"))).toEqual(["data.mdb"]);
+  });
+
+  test("lists only the deposits that a monitor has not found", async () => {
+    const network = ledgerOfStrangers();
+    const wallet = readMobilecoind(join(directory, "db"), password);
+    const source = wallet.monitors[0]!;
+    expect(source.blockCount).toBeGreaterThan(0n);
+    const address = source.accountKey.subaddress(source.firstSubaddress);
+    network.fund(address, [MOB]);
+    const { blockCount } = await network.networkState();
+    network.fund(address, [2n * MOB]);
+    await using engine = await testEngine({ network });
+    await takeOver(engine, { ...wallet, monitors: [{ ...source, blockCount, snapshot: undefined }] });
+    await synced(engine, network);
+    expect(await engine.reads.deposits()).toMatchObject([{ amount: { value: 2n * MOB } }]);
   });
 
   test("is rejected if it is damaged or its password is missing", () => {

@@ -1,4 +1,5 @@
 import { setImmediate } from "node:timers/promises";
+import { FIRST_RESERVED_SUBADDRESS } from "@mobilecoin-ts/account";
 import { bytesToHex } from "@mobilecoin-ts/crypto";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { GiftStore } from "../../api/json-rpc/v1/gift-store.ts";
@@ -54,7 +55,7 @@ export async function checkMigration(
 /**
  * Migrates a full-service or mobilecoind wallet into an engine, which then scans its accounts, tracks its pending
  * payments until they are final, and logs whether each balance matches the source. The old software must not make any
- * more payments.
+ * more payments. The deposit feed omits the deposits that the old software has found.
  *
  * The call is safe to repeat. It resumes an interrupted migration, leaves existing data unchanged, and does not restore
  * an account, gift code or monitor that was removed after it was migrated.
@@ -72,6 +73,7 @@ export async function takeOver(
   for (const source of wallet.accounts)
     if ((await marks.get(`account ${source.id}`)) === undefined) unmigrated.push(source);
   await checkMigration({ accounts: unmigrated }, { logger });
+  await omitEarlierDeposits(engine, marks, unmigrated, wallet.monitors);
 
   const accounts = new Set<ServiceAccount>();
   for (const source of wallet.accounts) {
@@ -101,16 +103,47 @@ export async function takeOver(
   return [...accounts];
 }
 
+/** Stores which deposits the old software has found, before any account can report them. */
+async function omitEarlierDeposits(
+  engine: WalletEngine,
+  marks: Marks,
+  accounts: readonly ForeignAccount[],
+  monitors: readonly ForeignMonitor[],
+): Promise<void> {
+  const scopes = accounts.flatMap(({ keys, options, comments, summary }) => {
+    const blocks = { keys, firstBlock: options.firstBlockIndex ?? 0n, blockCount: summary.blockCount };
+    // full-service has reported a payment to an unassigned address only as orphaned.
+    const next = comments.keys().reduce((end, index) => (index < end ? end : index + 1n), 1n);
+    return [
+      { ...blocks, firstSubaddress: 0n, lastSubaddress: next - 1n },
+      { ...blocks, firstSubaddress: FIRST_RESERVED_SUBADDRESS, lastSubaddress: 2n ** 64n - 1n },
+    ];
+  });
+  for (const monitor of monitors) {
+    if ((await marks.get(nameMonitor(monitor).mark)) !== undefined) continue;
+    const { accountKey, firstBlock, blockCount = 0n, firstSubaddress, numSubaddresses } = monitor;
+    const lastSubaddress = firstSubaddress + numSubaddresses - 1n;
+    scopes.push({ keys: { accountKey }, firstBlock, blockCount, firstSubaddress, lastSubaddress });
+  }
+  if (scopes.length > 0) await engine.omitDeposits(scopes);
+}
+
+function nameMonitor(monitor: ForeignMonitor): { readonly id: Uint8Array; readonly mark: string } {
+  const id = monitorIdOf({ ...monitor, address: monitor.accountKey.defaultSubaddress });
+  return { id, mark: `monitor ${bytesToHex(id)}` };
+}
+
 /** Returns the monitor's account, or undefined if the monitor was removed after its migration. */
 async function migrateMonitor(
   engine: WalletEngine,
   monitors: Monitors,
   marks: Marks,
-  { accountKey, name, snapshot, firstSubaddress, numSubaddresses, firstBlock }: ForeignMonitor,
+  source: ForeignMonitor,
 ): Promise<ServiceAccount | undefined> {
+  const { accountKey, name, snapshot, firstSubaddress, numSubaddresses, firstBlock } = source;
   const range = { firstSubaddress, numSubaddresses, firstBlock };
-  const id = monitorIdOf({ ...range, address: accountKey.defaultSubaddress });
-  await marks.runOnce(`monitor ${bytesToHex(id)}`, () => monitors.add(accountKey, range, name));
+  const { id, mark } = nameMonitor(source);
+  await marks.runOnce(mark, () => monitors.add(accountKey, range, name));
   const monitor = monitors.find(id);
   if (monitor === undefined) return undefined;
   // The account exists now, so this call only schedules the comparison of the monitor's balance.

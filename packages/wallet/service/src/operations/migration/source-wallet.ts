@@ -35,6 +35,8 @@ export interface ForeignMonitor {
   readonly numSubaddresses: bigint;
   readonly firstBlock: bigint;
   readonly name: string;
+  /** The number of blocks that the monitor had scanned. The deposit feed omits their deposits. Defaults to 0. */
+  readonly blockCount?: bigint | undefined;
   /** Undefined if the database does not record which monitor owns each output. */
   readonly snapshot?: SourceSnapshot | undefined;
 }

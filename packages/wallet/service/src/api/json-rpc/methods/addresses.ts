@@ -64,8 +64,12 @@ export const defineAssignmentMethods = (format: typeof addressModel) => [
       "Assigns the next subaddress of an account, or the one at subaddress_index, which makes the call repeatable.",
     details: [
       "Named indices run from 2 to 9,999,999. An account's first assignment selects named or sequential indices, and the other kind is then rejected.",
-      "A payment to an address that is not assigned is `orphaned` until you assign that address. After a restore, a call without `subaddress_index` is rejected until you call `set_next_subaddress_index`.",
+      "A payment to an address that is not assigned is `orphaned` until you assign that address. After such a payment or a restore, a call without `subaddress_index` is rejected until you call `set_next_subaddress_index`. Any sender can create an orphaned output, so name the indices if assignments must never wait for an operator.",
+      "After an import without `next_subaddress_index`, and after each start of the service, a call without `subaddress_index` waits up to ten seconds for the account's scan, and then fails with `NotSynced`. A service that trusts Fog also queries Fog for the next address.",
       "A service that trusts Fog (`--no-verify-blocks`) allows 10,000 assigned and monitored subaddresses in an account with a spend key. Those of a removed monitor count until the account is removed.",
+    ],
+    differences: [
+      "full-service assigns the next address even if the account has orphaned outputs or is still scanning. To recover orphaned outputs, call `set_next_subaddress_index` instead of assigning addresses one by one.",
     ],
     params: {
       accountId: take.code.describe(about.accountId),
@@ -77,7 +81,7 @@ export const defineAssignmentMethods = (format: typeof addressModel) => [
       subaddressIndex: take
         .optional(take.u64)
         .describe(
-          "The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment, except to repeat those that a restore has lost.",
+          "The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment, except to repeat those that a restore or an import has lost.",
         ),
     },
     result: { address: described(format, about.assignedAddress) },
@@ -111,9 +115,10 @@ export const addressMethods = [
   ...defineAssignmentMethods(addressModel),
   method("set_next_subaddress_index", "manage", {
     isStrict: true,
-    summary: "Lets an account assign addresses sequentially again after a restore, starting at an index.",
+    summary:
+      "Lets an account assign addresses sequentially again after a restore or a payment to an unassigned address, starting at an index.",
     details: [
-      "First repeat the lost assignments, each with its `subaddress_index` and `metadata`, because this call ends that possibility. The service cannot check your number. Do not call this method for an account that names its indices, because it makes that account sequential if the backup had no assignment.",
+      "First repeat the lost assignments, each with its `subaddress_index` and `metadata`, because this call ends that possibility. The service accepts your number even if outputs stay orphaned, and later skips an address that it knows to be paid. A new payment to an unassigned address needs another call. Do not call this method for an account that names its indices, because it makes that account sequential if the backup had no assignment.",
     ],
     params: {
       accountId: take.code.describe(about.accountId),

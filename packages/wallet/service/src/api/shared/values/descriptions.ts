@@ -99,7 +99,7 @@ export const rootEntropy = "The account's 32 bytes of root entropy, in hex.";
 export const firstBlockIndex =
   "The block at which the scan starts. It must not be later than the account's first payment. Default: 0.";
 export const nextSubaddressIndex =
-  "The index below which all addresses count as assigned, at most 10,000,000. Default: 2.";
+  "The index below which all addresses count as assigned, at most 10,000,000. Default: 2, and the account assigns no address sequentially before its first scan has finished.";
 export const fogReportUrl =
   "The Fog report server, as `fog://HOST` or `insecure-fog://HOST`. An empty string means no Fog.";
 export const fogReportId = "The id of the report to use on the Fog report server. It is usually empty.";

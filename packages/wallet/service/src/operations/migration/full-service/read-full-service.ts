@@ -1,13 +1,12 @@
 import { realpathSync } from "node:fs";
-import { DatabaseSync } from "node:sqlite";
 import type { StoredGift } from "../../../api/json-rpc/v1/gift-store.ts";
 import { WalletServiceError } from "../../../model/error.ts";
 import { explainDamage } from "../damage.ts";
-import { PrivateCopy } from "../private-copy.ts";
 import type { ForeignWallet } from "../source-wallet.ts";
+import { openCopy } from "./database-copy.ts";
+import { DatabasePages } from "./database-pages.ts";
 import { readAccount } from "./read-account.ts";
 import { SourceDatabase } from "./row.ts";
-import { decryptDatabase, isPlainDatabase } from "./sqlcipher.ts";
 
 /** The columns by which a migration finds rows. Most versions of full-service index few of them. */
 const LOOKUPS = [
@@ -21,27 +20,19 @@ const LOOKUPS = [
 ];
 
 /**
- * Reads a full-service 2 database. full-service must not be running. This function reads a copy in the temporary
- * directory, because SQLite would otherwise create files next to the original. Disposing of the result deletes the
- * copy.
+ * Reads a full-service 2 database. full-service must not be running. This function reads an unencrypted copy, which is in
+ * memory by default. Disposing of the result discards the copy.
  *
  * @param path The file that `MC_WALLET_DB` specifies.
  * @param passphrase The value of `MC_PASSWORD`, if the database is encrypted.
+ * @param temporaryDirectory The directory for the copy. A database of more than 896 MiB needs one.
  * @throws WalletServiceError `WrongPassphrase`, `SourceUnsupported`, `SourceDamaged`
  */
-export function readFullService(path: string, passphrase = ""): ForeignWallet {
+export function readFullService(path: string, passphrase = "", temporaryDirectory?: string): ForeignWallet {
   using parts = new DisposableStack();
-  const copy = parts.use(new PrivateCopy());
-  const file = `${copy.directory}/wallet.db`;
   // SQLite resolves symbolic links, so the write-ahead log is next to the target.
-  const source = realpathSync(path);
-  if (isPlainDatabase(source)) {
-    copy.add(source, "wallet.db");
-    copy.add(`${source}-wal`, "wallet.db-wal");
-  } else {
-    decryptDatabase(source, file, passphrase);
-  }
-  const database = new SourceDatabase(parts.adopt(new DatabaseSync(file), (opened) => opened.close()));
+  using pages = new DatabasePages(realpathSync(path), passphrase);
+  const database = new SourceDatabase(openCopy(pages, parts, temporaryDirectory));
   const contents = explainDamage("full-service's database", () => {
     prepareCopy(database);
     const accounts = database
@@ -74,7 +65,9 @@ function prepareCopy(database: SourceDatabase): void {
     );
   }
   if (database.all("SELECT 1 FROM accounts LIMIT 1").length === 0) return;
-  database.all("PRAGMA synchronous = OFF");
+  // SQLite must not write any part of the copy to another file.
+  for (const pragma of ["synchronous = OFF", "journal_mode = MEMORY", "temp_store = MEMORY"])
+    database.all(`PRAGMA ${pragma}`);
   // Version 2.0 stored confirmation numbers under this name, which later versions use for the actual shared secret.
   if (!listColumns("txos").includes("confirmation"))
     database.all("ALTER TABLE txos RENAME COLUMN shared_secret TO confirmation");

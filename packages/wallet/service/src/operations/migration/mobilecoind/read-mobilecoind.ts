@@ -20,7 +20,7 @@ const OWNERS = "mobilecoind_db:utxo_store:key_image_to_subaddress_id";
 
 const MONITOR_ID_LENGTH = 32;
 
-interface StoredMonitor extends Omit<ForeignMonitor, "accountKey" | "snapshot"> {
+interface StoredMonitor extends Omit<ForeignMonitor, "accountKey" | "blockCount" | "snapshot"> {
   readonly nextBlock: bigint;
   readonly accountKey: Uint8Array;
 }
@@ -93,7 +93,12 @@ function readMonitor({ nextBlock, ...stored }: StoredMonitor, unspent: Balances 
   const accountKey = decodeAccountKey(stored.accountKey);
   const label = `monitor ${bytesToHex(monitorIdOf({ ...stored, address: accountKey.defaultSubaddress }))}`;
   const scope = { firstBlock, blockCount: nextBlock, firstSubaddress, lastSubaddress };
-  return { ...stored, accountKey, snapshot: unspent && { ...scope, label, revision: "", unspent } };
+  return {
+    ...stored,
+    accountKey,
+    blockCount: nextBlock,
+    snapshot: unspent && { ...scope, label, revision: "", unspent },
+  };
 }
 
 /** Returns the spend attempts, and the balances by hex monitor id unless an output's monitor is unknown. */
