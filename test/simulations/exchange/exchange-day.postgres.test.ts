@@ -12,7 +12,7 @@ const REQUIRED_EVENTS = [
   ...["restrictedAccepted", "restrictedRejected", "answerLost", "apiResponseLost", "lostRetries", "invoices"],
   ...["cancels", "lateCancels", "cancelsOfFailures", "refunds", "sweeps", "recoveries", "failuresInBackup"],
   ...["programPayments", "programCancels", "malformedRequests", "lateRequests", "invoiceMoves"],
-  ...["heldMoves", "abandonedRequests", "rejectedRepeats"],
+  ...["heldMoves", "abandonedRequests", "rejectedRepeats", "copyRestores", "phraseRestores", "statedIndices"],
 ];
 
 async function expectCorrectBooks(seed: number, setup: Setup, ...events: readonly string[]): Promise<void> {

@@ -8,6 +8,7 @@ const SETTLE = "../../client/src/service/settle.ts";
 const RESERVATIONS = "../../sdk/src/payments/plan/reservations.ts";
 const CLASSIFIER = "engine/indexing/block-classifier.ts";
 const DEPOSIT_FEED = "engine/deposits/deposit-feed.ts";
+const NEXT_INDEX = "engine/accounts/next-index.ts";
 const FEED_ORDER = "engine/deposits/feed-order.ts";
 
 type Edit = readonly [file: string, find: string, replace: string];
@@ -271,6 +272,18 @@ export const MUTATIONS: readonly Mutation<Property>[] = [
     ],
     ["../../sdk/src/account/state/wallet-state.ts", "start < decoded.firstBlock", "false"],
   ),
+  // The service does not notice payments to unassigned addresses.
+  mutation(
+    "paid-address-is-repeated",
+    "wrongAddress",
+    [NEXT_INDEX, "opened.unassigned.findEnd() > blocksWhenIndexKnown", "false"],
+    [NEXT_INDEX, 'record.hasStoredDoubt ? "stored" : undefined', "undefined"],
+    ["engine/accounts/managed-account.ts", "if (!isPaid) return", "return"],
+  ),
+  // An imported account or a copied store assigns an address before it has scanned the ledger.
+  mutation("address-precedes-scan", "wrongAddress", [NEXT_INDEX, "#isScanned = false", "#isScanned = true"]),
+  // A service that trusts Fog does not query it for the next address.
+  mutation("fog-hides-paid-address", "wrongAddress", [NEXT_INDEX, "if (this.#isStated) return;", "return;"]),
   // The status reports invoice funds as recoverable while their move is still pending.
   mutation("pending-move-is-recoverable", "wrongInvoice", [
     "engine/wallet/account-txos.ts",

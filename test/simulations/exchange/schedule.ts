@@ -1,4 +1,4 @@
-/** The phases of a run: opening, a trading day with faults, drills, and closing on a healthy network. */
+/** The phases of a run: opening, a trading day with faults, drills, closing on a healthy network, and the loss of the store. */
 
 import { pause } from "@mobilecoin-ts/runtime";
 import type { FuzzRandom } from "../fuzz/random.ts";
@@ -8,6 +8,7 @@ import { deposit, depositGift, outputTo } from "./actors/depositors.ts";
 import { Drills } from "./actors/drills.ts";
 import { FeedReader } from "./actors/feed-reader.ts";
 import { GuideProgram } from "./actors/guide-program.ts";
+import { welcomeNewcomers } from "./actors/newcomers.ts";
 import { welcomeBack, welcomeDuringStall, writeOldHistory } from "./actors/old-customers.ts";
 import { Operator } from "./actors/operator.ts";
 import { Overspender } from "./actors/overspender.ts";
@@ -119,6 +120,8 @@ export class Schedule {
     };
     await Promise.all([routines, day()]);
     await this.#close();
+    this.program.stop();
+    await welcomeNewcomers(this.#world);
   }
 
   async #open(): Promise<Overspender[]> {

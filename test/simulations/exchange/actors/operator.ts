@@ -204,11 +204,7 @@ export class Operator {
       view_private_key: bytesToHex(viewPrivateKey.toBytes()),
       spend_public_key: bytesToHex(spendPublicKey.encode()),
     };
-    const fog = this.#world.findFogInfo(party);
-    const fogInfo = fog && {
-      report_url: fog.reportUrl,
-      authority_spki: Buffer.from(fog.authoritySpki).toString("base64"),
-    };
+    const fogInfo = this.#world.formatFogInfo(party);
     const imported = await (party === COLD
       ? api.rpc("v2", "import_view_only_account", { ...viewKeys, ...options }, withAccount)
       : api.rpc(

@@ -7,6 +7,7 @@ import {
   type Party,
   PETTY_CASH_KEY,
   RESTRICTED_KEYS,
+  RETAIL,
   THIEF,
 } from "../world/parties.ts";
 import type { Records } from "../world/records.ts";
@@ -17,6 +18,7 @@ import { checkEvents } from "./check-events.ts";
 import { checkInvoices } from "./check-invoices.ts";
 import { checkLimits } from "./check-limits.ts";
 import { checkMoves } from "./check-moves.ts";
+import { checkNewcomers } from "./check-newcomers.ts";
 import { checkOldBalances, checkOldPayouts } from "./check-old-customers.ts";
 import { checkSettlements } from "./check-settlements.ts";
 import { checkStatements } from "./check-statements.ts";
@@ -40,6 +42,10 @@ export function audit(
       invoices: account === HOT ? invoices : [],
     })),
     { key: OUTSIDE.key, subaddresses: Math.max(...EXCHANGE_ACCOUNTS.map(addressCount)) },
+    {
+      key: RETAIL.key,
+      subaddresses: Math.max(0, ...records.newcomers.map(({ subaddress }) => subaddress + 1)),
+    },
     ...[THIEF, ...records.gifts].map(({ key }) => ({ key, subaddresses: 1 })),
   ]);
   const label = (property: Property, messages: Iterable<string>) =>
@@ -50,6 +56,7 @@ export function audit(
     ),
     ...label("wrongInvoice", checkInvoices(transactions, records)),
     ...label("wrongInvoice", checkMoves(transactions, records, isFinal)),
+    ...label("wrongAddress", checkNewcomers(transactions, records)),
     ...label("wrongSweep", checkSweeps(transactions, records)),
     ...label("wrongBalance", checkOldBalances(transactions, records)),
     ...label("wrongPayout", checkOldPayouts(transactions, records)),

@@ -15,7 +15,7 @@ import type { Step } from "../../../testkit/network/fog-connection.ts";
 import type { FuzzRandom } from "../../fuzz/random.ts";
 import { MortalProcess } from "../../wallet/mortal-process.ts";
 import { TOKENS, UNIT } from "./parties.ts";
-import { dropDerivedTables, PASSPHRASE, restore, type Storage } from "./storage.ts";
+import { dropDerivedTables, PASSPHRASE, removeRestoreMark, restore, type Storage } from "./storage.ts";
 import type { UnreliableNetwork } from "./unreliable-network.ts";
 
 export const OPERATOR_KEY = "the operator's key";
@@ -56,6 +56,10 @@ interface Options {
 export interface Recovery {
   /** The backup file to restore. */
   readonly backup?: string | undefined;
+  /** Whether the backup stands for a disk snapshot, which the operator has not marked as restored. */
+  readonly isUnmarked?: boolean;
+  /** Whether the service starts with an empty store. */
+  readonly losesStore?: boolean;
   readonly dropsDerivedTables?: boolean;
 }
 
@@ -99,13 +103,15 @@ export class MortalService {
   }
 
   /** Crashes the service and restarts it after a delay. */
-  async restart({ backup, dropsDerivedTables }: Recovery = {}): Promise<void> {
+  async restart({ backup, isUnmarked, losesStore, dropsDerivedTables }: Recovery = {}): Promise<void> {
     const { clock, network, random, storage } = this.#options;
     await this.#crash();
     if (backup !== undefined) {
       this.restores++;
       await clock.hold(restore(storage, backup));
     }
+    if (isUnmarked) await clock.hold(removeRestoreMark(storage));
+    if (losesStore) await clock.hold(storage.reset());
     if (dropsDerivedTables) await clock.hold(dropDerivedTables(storage));
     await clock.sleep(random.below(MAX_RESTART_MS));
     if (backup !== undefined) network.archive?.reset();

@@ -41,6 +41,8 @@ export const SHOP = party("shop", 7);
 /** The account that was recovered from its phrase. Its old customers' addresses are assigned again while it trades. */
 export const RECOVERED = party("recovered", 8);
 export const OLD_CUSTOMERS = 6;
+/** The account that assigns its addresses in order. The service has it only after the trading day. */
+export const RETAIL = party("retail", 9);
 export const THIEF = party("thief", 4);
 
 /**

@@ -138,6 +138,8 @@ export class Records {
   readonly unspentReports: UnspentReport[] = [];
   /** The values of the recovered account's payouts that the service has reported as paid. They are all different. */
   readonly recoveredPayouts: bigint[] = [];
+  /** The retail account's customers, with the ledger's block count before each requested an address. */
+  readonly newcomers: { readonly subaddress: number; readonly blockCount: number }[] = [];
   readonly statements: Statement[] = [];
   /** The public keys of the outputs of the hot account's merges. */
   readonly merges = new Set<string>();

@@ -13,7 +13,9 @@ import {
 import { LastWrite } from "../../../../packages/wallet/service/src/storage/database/last-write.ts";
 import { LeasedConnection } from "../../../../packages/wallet/service/src/storage/database/postgres.ts";
 import type { Connection } from "../../../../packages/wallet/service/src/storage/database/program.ts";
+import { RecordStore } from "../../../../packages/wallet/service/src/storage/database/record-store.ts";
 import { WalletDatabase } from "../../../../packages/wallet/service/src/storage/database/wallet-database.ts";
+import { RESTORE_MARK } from "../../../../packages/wallet/service/src/storage/restore-mark.ts";
 import { storeDirectoryOf } from "../../../../packages/wallet/service/src/storage/service-directory.ts";
 import { POSTGRES_SERVER, type Setup } from "../setup.ts";
 
@@ -45,6 +47,12 @@ export async function createStorage(kind: Setup["database"], directory: string):
 export async function restore(storage: Storage, backup: string): Promise<void> {
   await storage.reset();
   await restoreWalletService(backup, storage.location, { transactionLifetime: LONGEST_LIFETIME });
+}
+
+/** Makes a restored store equal to a copy of the original, which does not record that it is outdated. */
+export async function removeRestoreMark(storage: Storage): Promise<void> {
+  await using owner = new AsyncDisposableStack();
+  await new RecordStore(await storage.connect(owner)).update(RESTORE_MARK, () => undefined);
 }
 
 /** Drops the derived tables of a stopped service, which must rebuild them at its next start. */

@@ -5,7 +5,7 @@ import { FuzzRandom } from "../../fuzz/random.ts";
 import type { Setup } from "../setup.ts";
 import { ApiClient, ApiError, attempt } from "./api-client.ts";
 import { MortalService, OPERATOR_KEY } from "./mortal-service.ts";
-import { COLD, EXCHANGE_ACCOUNTS, type Party } from "./parties.ts";
+import { COLD, EXCHANGE_ACCOUNTS, type Party, RETAIL } from "./parties.ts";
 import { type Order, Records } from "./records.ts";
 import type { Storage } from "./storage.ts";
 import { UnreliableNetwork } from "./unreliable-network.ts";
@@ -21,7 +21,7 @@ export type Property =
   /** A withdrawal event is missing, is repeated without a restore, or contradicts the ledger. */
   | "wrongEvent"
   | "wrongStatement"
-  /** A request for a customer's address returned another address. */
+  /** A request for a customer's address returned another address, or one that an earlier customer had paid. */
   | "wrongAddress"
   /** A sweep paid twice, took its reserve or a later deposit, or has a log that contradicts the ledger. */
   | "wrongSweep"
@@ -117,8 +117,16 @@ export class World {
 
   /** Returns an account's Fog settings, if it has any. The view-only account scans the blocks of Fog ledger instead. */
   findFogInfo(party: Party): FogInfo | undefined {
-    const usesFog = party !== COLD && EXCHANGE_ACCOUNTS.includes(party);
+    const usesFog = party === RETAIL || (party !== COLD && EXCHANGE_ACCOUNTS.includes(party));
     return usesFog ? this.network.fog?.reports.fogAt("insecure-fog://fog.invalid") : undefined;
+  }
+
+  /** Returns the parameter `fog_info` with which an account is imported. */
+  formatFogInfo(party: Party): object | undefined {
+    const fog = this.findFogInfo(party);
+    return (
+      fog && { report_url: fog.reportUrl, authority_spki: Buffer.from(fog.authoritySpki).toString("base64") }
+    );
   }
 
   /** Returns a party's address, with its Fog settings. */
