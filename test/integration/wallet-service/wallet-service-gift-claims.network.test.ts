@@ -116,9 +116,10 @@ describe.concurrent.each(["a ledger", "Fog"])("a gift claim over %s", (backEnd) 
 
     await using restored = await openService(backup);
     const { account, engine } = restored;
-    await expect(restored.claim()).rejects.toThrow("assign the addresses below index 3");
-    expect(await account.assignAddress("customer")).toMatchObject({ subaddressIndex: 2n });
     await expect(restored.claim()).rejects.toMatchObject({ data: { outcome: "paid", txoId } });
+    await expect(account.assignAddress("newcomer")).rejects.toThrow("set_next_subaddress_index");
+    await account.assignAddress("customer", 2n);
+    await account.setNextSubaddressIndex(4n);
     await expect(restored.claim()).rejects.toMatchObject({ data: { outcome: "paid", txoId } });
     expect(await engine.reads.address(account.id, 3n)).toMatchObject({ comment: '{"gift_code_memo":""}' });
     expect(account.nextSubaddressIndex).toBe(4n);

@@ -41,14 +41,53 @@ test("a wallet service reports that it is behind while Fog view lacks blocks", a
   expect(await engine.reads.deposits()).toHaveLength(12);
 });
 
+test("an import does not assign a paid address, although Fog reports it only when it is queried", async () => {
+  const { network, accountKey, open } = await overFog();
+  network.fund(accountKey.subaddress(3n), [7n]);
+  {
+    await using engine = await open();
+    const account = await engine.importAccount({ accountKey });
+    expect(await account.assignAddress("never paid")).toMatchObject({ subaddressIndex: 2n });
+    await expect(account.assignAddress("Bob")).rejects.toThrow("has received a payment");
+  }
+  await using engine = await open();
+  const account = engine.accounts[0]!;
+  await expect(account.assignAddress("Bob")).rejects.toThrow("set_next_subaddress_index");
+  await account.setNextSubaddressIndex(4n);
+  expect(await account.assignAddress("Bob")).toMatchObject({ subaddressIndex: 4n });
+  await expect
+    .poll(() => engine.reads.deposits(), PATIENTLY)
+    .toMatchObject([{ subaddressIndex: 3n, comment: "" }]);
+});
+
 test("a deposit to an address that is assigned later is found without a new block", async () => {
   const { network, accountKey, open } = await overFog();
   network.fund(accountKey.subaddress(2n), [7n]);
   await using engine = await open();
   const account = await engine.importAccount({ accountKey });
   await expect.poll(() => engine.syncStatus.isSynced, PATIENTLY).toBe(true);
-  await account.assignAddress("late");
+  await account.assignAddress("late", 2n);
   await expect.poll(() => engine.reads.deposits(), PATIENTLY).toMatchObject([{ comment: "late" }]);
+});
+
+test("an account keeps its address if the network names another Fog, and reports that payments may be missed", async () => {
+  const { network, open } = await overFog();
+  const openAt = (url: string) =>
+    open(Object.assign(network.fog, { addressFog: network.reports.fogAt(url) }));
+  const first = await openAt("insecure-fog://localhost");
+  const created = await first.createAccount();
+  expect(first.syncStatus.unservedAccountIds).toEqual([]);
+  await first.close();
+
+  await using engine = await openAt("insecure-fog://other.invalid");
+  expect(engine.accounts).toMatchObject([{ mainAddress: created.mainAddress, tracksAllAddresses: false }]);
+  expect(engine.syncStatus.unservedAccountIds).toEqual([created.id]);
+
+  await engine.removeAccount(created.id);
+  const fog = network.reports.fogAt("insecure-fog://other.invalid");
+  const moved = await engine.importAccount({ mnemonic: created.secrets().mnemonic! }, { fog });
+  expect(moved.tracksAllAddresses).toBe(true);
+  await expect.poll(() => moved.coverage, PATIENTLY).toMatchObject({ hasMissingRecords: true });
 });
 
 test("an account without Fog is rejected, or reported if it is already stored", async () => {

@@ -134,7 +134,7 @@ export interface Methods {
        */
       subaddress_index_limit?: string | number | bigint;
       /**
-       * The index below which all addresses count as assigned, at most 10,000,000. Default: 2.
+       * The index below which all addresses count as assigned, at most 10,000,000. Default: 2, and the account assigns no address sequentially before its first scan has finished.
        */
       next_subaddress_index?: string | number | bigint;
       /**
@@ -173,7 +173,7 @@ export interface Methods {
        */
       metadata?: string;
       /**
-       * The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment, except to repeat those that a restore has lost.
+       * The index to assign, which makes the call safe to repeat. By default, the next index is assigned. One account cannot mix both kinds of assignment, except to repeat those that a restore or an import has lost.
        */
       subaddress_index?: string | number | bigint;
     };
@@ -1302,19 +1302,19 @@ export interface Routes {
        */
       id: string;
       /**
-       * The key's complete new settings. Omitted limits are removed.
+       * The settings to change. To remove a limit, set it to `null`.
        */
       settings: {
         /**
          * A label of 1 to 100 characters, such as the name of the key's holder.
          */
-        name: string;
+        name?: string;
         /**
          * The key's permissions. `read`: queries and feeds. `build`: building signed transactions, which can spend funds, assigning addresses, creating invoices and changing account settings. `submit`: paying and cancelling. `export`: creating, importing, exporting and removing accounts. `approve`: approving the payments of other keys. `manage`: API keys, webhooks and the audit log. `invoices`: only the invoice routes.
          *
          * @maxItems 32
          */
-        scopes: ("read" | "build" | "submit" | "export" | "approve" | "manage" | "invoices")[];
+        scopes?: ("read" | "build" | "submit" | "export" | "approve" | "manage" | "invoices")[];
         /**
          * The rate above which calls are rejected with status 429. `cancel_transaction` has separate allowances. Default: no limit.
          */

@@ -79,6 +79,8 @@ export interface EngineOptions {
   readonly logger?: Logger;
 }
 
+const NO_FOG = { reportUrl: "", reportId: "", authoritySpki: new Uint8Array(0) };
+
 /**
  * Opens the engine on a database that has the current schema, resumes pending payments, and starts scanning blocks. Only
  * one engine may use the database at a time. The caller closes the connection after closing the engine.
@@ -148,7 +150,11 @@ export async function openEngineOn(connection: Connection, options: EngineOption
         spendsUnverified: true,
         acceptsUnusualFees: true,
         scansInBackground: true,
-        ...(account.account instanceof AccountKey ? { signer: signerFor(account.account) } : {}),
+        ...(account.account instanceof AccountKey && {
+          signer: signerFor(account.account),
+          // An account's record fixes its Fog. Only a removal and an import with other `fog_info` can change it.
+          moveToFog: account.account.fog ?? NO_FOG,
+        }),
         ...(tombstoneDistance === undefined ? {} : { tombstoneDistance }),
       }),
     downloadProgress: options.downloadProgress,

@@ -184,6 +184,7 @@ export class OpenedEngine implements WalletEngine {
     this.#options = options;
     this.#context = {
       ...options,
+      networkFog: options.network.addressFog,
       writer,
       queries,
       finality,

@@ -212,7 +212,7 @@ describe("an output to the paying account", () => {
   async function openExchange() {
     network.fund(ann, [10n * MOB]);
     const service = await openService();
-    for (const name of ["Ann", "Bob"]) await service.account.assignAddress(name);
+    await service.account.setNextSubaddressIndex(4n);
     await synced(service.engine, network);
     return service;
   }
@@ -551,7 +551,7 @@ describe("after a restore, a daily limit", () => {
     const restored = await openService(backup);
     const account = await restored.accountOf(secret);
     await account.pay(order(1n));
-    await restored.account.assignAddress();
+    await restored.account.assignAddress(undefined, spendSubaddress);
     await expect(account.pay(order(4n * MOB))).rejects.toMatchObject(exceeded);
   });
 

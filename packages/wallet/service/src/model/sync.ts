@@ -74,7 +74,7 @@ export interface SyncStatus {
   /** @internal The deposit feed has every block that the network had this many milliseconds ago, except for accounts in a long scan. */
   readonly depositAgeMs?: number;
   /**
-   * The ids of the stored accounts whose payments may not be detected: those without Fog if the service has no ledger,
+   * The ids of the stored accounts whose payments may not be detected: those without the network's Fog if the service trusts Fog,
    * and those with more subaddresses than the service can search.
    */
   readonly unservedAccountIds: readonly string[];

@@ -258,6 +258,8 @@ test("caller-named addresses can be repeated in any order, and are recovered wit
   expect(await assign(700, "Bob")).toEqual(low);
   await shop.engine.removeAccount(shop.accountId);
   await shop.engine.importAccount({ accountKey: SHOP }, { nextSubaddressIndex: 3n });
+  await synced(shop.engine, shop.ledger);
+  await rpc("set_next_subaddress_index", { next_subaddress_index: 3 });
   expect((await assign(700)).details).toContain("sequentially");
 });
 

@@ -1,4 +1,5 @@
 import { AccountKey, DEFAULT_SUBADDRESS, type FogInfo } from "@mobilecoin-ts/account";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { base64 } from "@scure/base";
 import type { AccountOptions, ServiceAccount } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
@@ -11,6 +12,16 @@ import { type AddressOwner, FIRST_NAMED_INDEX } from "../indexing/assigned-addre
  */
 export function isInvisibleToFog({ keys, mainAddress }: AddressOwner): boolean {
   return keys instanceof AccountKey && mainAddress.fogReportUrl === "";
+}
+
+/** Returns whether a full account's addresses name another Fog than the network's, which has no records of its payments. */
+export function namesOtherFog(keys: AccountKeys, networkFog: FogInfo | undefined): boolean {
+  if (!(keys instanceof AccountKey) || keys.fog === undefined || networkFog === undefined) return false;
+  const findServer = ({ reportUrl }: FogInfo) => URL.parse(reportUrl)?.host.replace(/:443$/, "");
+  if (findServer(keys.fog) !== findServer(networkFog)) return true;
+  return (
+    keys.fog.reportId !== networkFog.reportId || !equalBytes(keys.fog.authoritySpki, networkFog.authoritySpki)
+  );
 }
 
 /**

@@ -1,4 +1,4 @@
-import { AccountKey, CHANGE_SUBADDRESS, type PublicAddress } from "@mobilecoin-ts/account";
+import { AccountKey, CHANGE_SUBADDRESS, type FogInfo, type PublicAddress } from "@mobilecoin-ts/account";
 import { hexToBytes } from "@mobilecoin-ts/crypto";
 import { TaskQueue } from "@mobilecoin-ts/runtime";
 import type { Coverage, Subaddresses } from "@mobilecoin-ts/sdk";
@@ -30,7 +30,13 @@ import { findEarliest } from "../ledger/starting-block.ts";
 import { AccountPayments, type PaymentsContext } from "../payments/account-payments.ts";
 import { AccountWallet } from "../wallet/account-wallet.ts";
 import { AccountInvoices } from "./account-invoices.ts";
-import { requireNameable, requireNextIndex, requirePayable, requireVisibleToFog } from "./admission.ts";
+import {
+  namesOtherFog,
+  requireNameable,
+  requireNextIndex,
+  requirePayable,
+  requireVisibleToFog,
+} from "./admission.ts";
 import { NextIndex } from "./next-index.ts";
 import { type Range, TrackedSubaddresses, withRange } from "./tracked-subaddresses.ts";
 
@@ -40,6 +46,8 @@ const U64_LIMIT = 1n << 64n;
 const KEY_IMAGE_BATCH = 256;
 
 export interface ManagedAccountContext extends PaymentsContext {
+  /** The Fog in the network's description, which may differ from that of a stored account. */
+  readonly networkFog: FogInfo | undefined;
   /** Persists an account's current record. */
   readonly save: (account: ManagedAccount) => Promise<void>;
   /** Frees one place in a full account by dropping an ended invoice, if it can. */
@@ -228,6 +236,7 @@ export class ManagedAccount extends AccountPayments implements ServiceAccount {
   }
 
   get tracksAllAddresses(): boolean {
+    if (this.#tracked.queriesFogView && namesOtherFog(this.keys, this.#context.networkFog)) return false;
     return this.#tracked.isComplete;
   }
 

@@ -331,7 +331,7 @@ test("change is not a deposit if its inputs are before the first block or on an 
   expect(await other.reads.uncertainDeposits()).toMatchObject([
     { accountId: late.id, reason: "unknownSpends" },
   ]);
-  await account.assignAddress();
+  await account.setNextSubaddressIndex(5n);
   await synced(other, network);
   expect(await verdictsOf(other)).toEqual({ deposits: [], uncertain: [] });
 });

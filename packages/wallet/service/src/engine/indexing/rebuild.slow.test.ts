@@ -55,7 +55,8 @@ async function createHistory(extend?: (engine: WalletEngine, network: MemoryLedg
   const account = await engine.importAccount({ accountKey: hot });
   const watching = await engine.importAccount({ viewAccountKey: cold.viewAccountKey() });
   await synced(engine, network);
-  await account.assignAddress("a customer's name");
+  await account.assignAddress("a customer's name", 2n);
+  await account.setNextSubaddressIndex(3n);
   const toCold = [{ to: cold.defaultSubaddress, amount: { value: 2n * MOB, tokenId: 0n } }];
   await account.pay({ payees: toCold, spendSubaddress: 2n, comment: "a payment's comment" });
   network.fate = "forgotten";
