@@ -1,5 +1,6 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { homedir, tmpdir } from "node:os";
+import { syncBuiltinESMExports } from "node:module";
+import os, { homedir, tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable, Writable } from "node:stream";
 import { AccountKey, encodePrintable, generateMnemonic, type PublicAddress } from "@mobilecoin-ts/account";
@@ -142,12 +143,16 @@ beforeAll(() => {
 });
 
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
-afterEach(() => vi.unstubAllEnvs());
+afterEach(() => {
+  vi.unstubAllEnvs();
+  vi.restoreAllMocks();
+  syncBuiltinESMExports();
+});
 
 beforeEach(() => {
-  const home = mkdtempSync(path("home-"));
-  vi.stubEnv("HOME", home);
-  vi.stubEnv("USERPROFILE", home);
+  // In a worker thread, changing HOME would not change the home directory.
+  vi.spyOn(os, "homedir").mockReturnValue(mkdtempSync(path("home-")));
+  syncBuiltinESMExports();
   hasReferenceName = false;
   proposed = [];
   proposal = { kind: "accepted", blockCount: 101n };
@@ -794,5 +799,7 @@ describe("an interrupted mint", () => {
     hasReferenceName = true;
     await interrupt();
     expect(readdirSync(homedir())).toEqual([]);
+    proposal = refuse("NonceAlreadyUsed");
+    await expect(submit()).rejects.toThrow("rejected the transaction: NonceAlreadyUsed");
   });
 });
