@@ -51,6 +51,7 @@ describe("a data directory", () => {
     ["is empty", {}],
     ["contains only operating system files", { ".DS_Store": "", "desktop.ini": "[.ShellClassInfo]" }],
     ["contains accounts created before the network", { "accounts/alice.json": "{}" }],
+    ["contains the record of a removed account", { "wallets/removed-local-00.json": "{}" }],
     [
       "contains the node file of a network killed at startup",
       { "node.json": '{"pid":1,"port":1,"token":"00"}' },

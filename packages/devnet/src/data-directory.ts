@@ -70,13 +70,14 @@ const IGNORED_ENTRIES: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The files that a data directory may contain even if it has no network. These are previously created accounts and the
+ * The files that a data directory may contain even if it has no network. These are previously created or removed accounts and the
  * files that `removeNetwork` keeps.
  */
 const ALLOWED_WITHOUT_NETWORK: ReadonlyMap<string, RegExp> = new Map([
   ["accounts", /\.(?:json|subaddresses|lock|part)$/i],
   ["attestation", new RegExp(`^(?:${DEVELOPMENT_KEY_FILE}|${DEVELOPMENT_CERTIFICATE_FILE})`)],
   ["seal", /^seal-root/],
+  ["wallets", /^removed-.*\.json$/],
 ]);
 
 /** The maximum number of file names listed in an error. */
