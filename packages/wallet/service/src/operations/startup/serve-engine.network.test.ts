@@ -146,14 +146,16 @@ test("unknown parameters are logged", async () => {
   expect(lines.join()).toContain("surplus");
 });
 
-test("changing a key clears the settings that are omitted", async () => {
+test("changing a key clears a setting that is null", async () => {
   const { url } = await serve({ apiKey: API_KEY });
   const post = async (path: string, json: object) =>
     JSON.parse((await httpRequest(`${url}${path}`, { headers: KEY, json })).text);
   const settings = { name: "a", scopes: ["submit"] };
   const { key } = await post("/keys", { ...settings, max_fees: { 0: "18446744073709551615" } });
   expect(key.max_fees).toEqual({ 0: "18446744073709551615" });
-  expect((await post("/keys/change", { id: key.id, settings })).key).not.toHaveProperty("max_fees");
+  expect((await post("/keys/change", { id: key.id, settings: { max_fees: null } })).key).not.toHaveProperty(
+    "max_fees",
+  );
   for (const wrong of [
     { max_fees: { MOB: "1" } },
     { daily_limits: { 0: 1 } },
