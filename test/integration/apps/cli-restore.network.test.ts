@@ -240,6 +240,7 @@ describe("a new subaddress", () => {
     network.memory.fund(fogged.subaddress(500n), [2n * MOB]);
     await restore(" --fog-only");
     expect(await createSubaddress()).toBe("99");
+    expect(await run("account address shop --subaddress 5")).toBe(String(fogged.subaddress(5n)));
     const pointsToService = { advice: expect.stringContaining("wallet service") };
     await expect(createSubaddress()).rejects.toMatchObject(pointsToService);
     await expect(run("account address shop --subaddress 100")).rejects.toMatchObject(pointsToService);
