@@ -237,10 +237,7 @@ export const LOG_MESSAGES: readonly LogGroup[] = [
         remedy: "`--take-over` does not restore it. To get it back, import its keys.",
       },
       {
-        messages: [
-          "the ledger in … is empty",
-          "this account has no Fog or too many subaddresses, so payments to it may not be found",
-        ],
+        messages: ["the ledger in … is empty"],
         remedy: "Start the service with a synced ledger in `--ledger-db`.",
       },
     ],

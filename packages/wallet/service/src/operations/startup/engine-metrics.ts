@@ -34,7 +34,7 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   for (const account of status().unservedAccountIds) {
     logger.error(
       { account },
-      "this account has no Fog, another Fog than the network description, or too many subaddresses, so payments to it may not be found: check --network, or start the service with --ledger-db",
+      "this account has no Fog, another Fog than the network description, or too many subaddresses, so payments to it may not be found; check --network, or start the service with --ledger-db",
     );
   }
   metrics.gauge({
