@@ -505,7 +505,8 @@ export class OpenedEngine implements WalletEngine {
         // Rescan unless the account is new. If the account was removed earlier, its synced state is still stored, and
         // that state may start at a later block.
         const account = await this.#open(value, options.nextSubaddressIndex, !isNew);
-        if (isIndexKnown) account.nextIndex.noteStatement();
+        // The request that imports a view-only account is generated with the index of that time, and may be old.
+        if (isIndexKnown && !("viewAccountKey" in imported)) account.nextIndex.noteStatement();
         return account;
       } catch (error) {
         // An account that cannot be opened would prevent the service from restarting.

@@ -80,6 +80,18 @@ test("an import assigns nothing before its scan, unless it has stated its next i
   await expect.poll(() => unstated.assign()).toBe(2n);
 });
 
+test("a view-only import scans first, because its request may have an outdated index", async () => {
+  pay(2n);
+  const reconnect = disconnect();
+  await using engine = await testEngine({ network, clock: fastClock });
+  const keys = { viewAccountKey: accountKey.viewAccountKey() };
+  const account = await engine.importAccount(keys, { nextSubaddressIndex: 2n });
+  await expect(account.assignAddress("new")).rejects.toMatchObject({ code: "NotSynced" });
+  reconnect();
+  await synced(engine, network);
+  await expect(account.assignAddress("new")).rejects.toMatchObject(IN_DOUBT);
+});
+
 test("a payment above the index that an import has stated puts that index in doubt", async () => {
   const service = await start({ nextSubaddressIndex: 3n });
   await service.receive(5n);

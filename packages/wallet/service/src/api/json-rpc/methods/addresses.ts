@@ -65,7 +65,7 @@ export const defineAssignmentMethods = (format: typeof addressModel) => [
     details: [
       "Named indices run from 2 to 9,999,999. An account's first assignment selects named or sequential indices, and the other kind is then rejected.",
       "A payment to an address that is not assigned is `orphaned` until you assign that address. After such a payment or a restore, a call without `subaddress_index` is rejected until you call `set_next_subaddress_index`. Any sender can create an orphaned output, so name the indices if assignments must never wait for an operator.",
-      "After an import without `next_subaddress_index`, and after each start of the service, a call without `subaddress_index` waits up to ten seconds for the account's scan, and then fails with `NotSynced`. A service that trusts Fog also queries Fog for the next address.",
+      "After an import without `next_subaddress_index` or of a view-only account, and after each start of the service, a call without `subaddress_index` waits up to ten seconds for the account's scan, and then fails with `NotSynced`. A service that trusts Fog also queries Fog for the next address.",
       "A service that trusts Fog (`--no-verify-blocks`) allows 10,000 assigned and monitored subaddresses in an account with a spend key. Those of a removed monitor count until the account is removed.",
     ],
     differences: [
