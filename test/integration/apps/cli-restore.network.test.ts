@@ -117,6 +117,12 @@ describe("an imported account that was paid without Fog", () => {
     expect(await balance()).toBe("3 MOB");
   });
 
+  test("can be removed without --force once it has sent everything", async () => {
+    await restore();
+    await run("send --from shop --to bob --all --yes");
+    expect(await run("account remove shop --yes")).toBe('Removed the account "shop".');
+  });
+
   test("is reported as incomplete until a failed scan has been continued", async () => {
     await restore();
     vi.spyOn(FogSource.prototype, "recover").mockRejectedValueOnce(new SdkError("FogUnavailable", "down"));

@@ -19,6 +19,7 @@ import {
   type TransactionSigner,
 } from "@mobilecoin-ts/sdk";
 import { connectLedger, threadSigner } from "@mobilecoin-ts/sdk/files";
+import { formatFog } from "@mobilecoin-ts/sdk/internal";
 import {
   createDevnetCredentials,
   fetchDevnetCredentials,
@@ -172,7 +173,7 @@ function connectFog(network: Network, request: AccessRequest): FogAccess {
   // Another operator's view server has no records for the account, so it would report an empty balance.
   if (fog && network.fog && options.fogView === undefined && !isSameFog(fog, network.fog)) {
     throw new UserError(
-      `the account "${account.name}" uses the Fog operator at ${fog.reportUrl}, but the network ${network.name} lists another one, at ${network.fog.reportUrl}`,
+      `the account "${account.name}" uses the Fog operator at ${formatFog(fog)}, but the network ${network.name} lists another one, at ${formatFog(network.fog)}`,
       {
         advice:
           "select the account's own network description with --network, pass its operator's view server with --fog-view, or scan the ledger with --no-fog",

@@ -7,6 +7,7 @@ export { formatStatement, type toMovementJson } from "./history/statement-format
 export type { StatementRange } from "./history/statement-range.ts";
 export { type BlockRange, findLifetime, findReplacementRange, NO_BLOCKS } from "./network/block-range.ts";
 export { missingBlock } from "./network/call-failure.ts";
+export { formatFog } from "./network/format-fog.ts";
 export { hasFogProofs, requireCompleteWrapper } from "./network/ledger-access.ts";
 export { readLedgerBlock } from "./network/read-ledger-block.ts";
 export { VerifiedAccess } from "./network/verified-access.ts";

@@ -173,7 +173,9 @@ async function describeFunds(scope: WalletScope, name: string, options: RemoveOp
         if (wallet.blockCount < blockCount) await syncWallet(wallet, { signal });
         const { snapshot, openPayments } = wallet;
         const risks: string[] = [];
-        const [funds, unverified] = [unspent(snapshot), totals(snapshot.unverified)];
+        // A sweep leaves a change output without value.
+        const funds = omitZero(unspent(snapshot));
+        const unverified = omitZero(totals(snapshot.unverified));
         if (funds.size > 0) risks.push(`the account still holds ${textOf(funds, scope.network)}`);
         if (unverified.size > 0)
           risks.push(`the account received ${textOf(unverified, scope.network)} that may be unspent`);
@@ -207,4 +209,8 @@ async function describeFunds(scope: WalletScope, name: string, options: RemoveOp
 /** Returns whether a command may prompt. At the devnet prompt it may not, because that prompt owns the terminal. */
 function canPrompt({ running, terminal }: WalletScope): boolean {
   return running === undefined && isInteractive(terminal);
+}
+
+function omitZero(balances: ReadonlyMap<bigint, bigint>): ReadonlyMap<bigint, bigint> {
+  return new Map([...balances].filter(([, value]) => value > 0n));
 }

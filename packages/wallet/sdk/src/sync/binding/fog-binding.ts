@@ -3,13 +3,13 @@
  * the payments to the one that it has published. Only a caller that names the new Fog can move the store.
  */
 import { AccountKey, type FogInfo } from "@mobilecoin-ts/account";
-import { bytesToHex, equalBytes } from "@mobilecoin-ts/crypto";
+import { equalBytes } from "@mobilecoin-ts/crypto";
 import { isStoredWithOtherFog } from "@mobilecoin-ts/fog/client";
 import { f, message } from "@mobilecoin-ts/wire";
-import { sha256 } from "@noble/hashes/sha2.js";
 import { ACCOUNT_STATE, readRecoveryCount, recordIdOf } from "../../account/state/account-records.ts";
 import { decodeStoredState, isDamagedState } from "../../account/state/stored-state.ts";
 import { SdkError } from "../../error.ts";
+import { formatFog } from "../../network/format-fog.ts";
 import type { FogAccess, LedgerAccess } from "../../network/ledger-access.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
@@ -105,19 +105,13 @@ function isSameFog(a: FogInfo, b: FogInfo): boolean {
   return a.reportUrl === "" || (a.reportId === b.reportId && equalBytes(a.authoritySpki, b.authoritySpki));
 }
 
-function describeFog({ reportUrl, reportId, authoritySpki }: FogInfo): string {
-  if (reportUrl === "") return "no Fog";
-  const report = reportId === "" ? "" : `, report id ${JSON.stringify(reportId)}`;
-  return `${reportUrl} (root key ${bytesToHex(sha256(authoritySpki)).slice(0, 16)}${report})`;
-}
-
 function otherFog(bound: FogInfo | undefined, fog: FogInfo): SdkError {
-  const previous = bound === undefined ? "another Fog" : describeFog(bound);
+  const previous = bound === undefined ? "another Fog" : formatFog(bound);
   const destination =
     fog === NO_FOG ? '{ reportUrl: "", reportId: "", authoritySpki: new Uint8Array() }' : "network.fog";
   return new SdkError(
     "StoredState",
-    `the store's address names ${previous}, but it was opened with ${describeFog(fog)}, which would change the address ` +
+    `the store's address names ${previous}, but it was opened with ${formatFog(fog)}, which would change the address ` +
       `and hide payments to the old one; correct the network description, or pass \`moveToFog: ${destination}\` to change the address on purpose`,
     { data: { reason: "otherFog" } },
   );
