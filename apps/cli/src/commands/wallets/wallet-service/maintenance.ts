@@ -151,6 +151,7 @@ From mobilecoind, it copies monitors with their ids and accounts, and the record
 The deposit feed omits the deposits that the old software has found.
 
 Repeating --take-over is harmless: an interrupted migration resumes, nothing is imported twice, and removed items stay removed.
+It fails if the old software has scanned more blocks since, so rehearse with a separate store.
 To get a removed account's history back, import its keys, and start with --take-over again.
 
 The preview does not know the service's options. A service without a ledger rejects accounts that Fog cannot serve.

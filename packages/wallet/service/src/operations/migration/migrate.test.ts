@@ -84,6 +84,23 @@ describe("full-service", () => {
     expect([unspent, secreted]).toEqual([5n * MOB - 2n * (await logs())[0]!.fee.value, MOB]);
   });
 
+  test("rejects a later copy of a migrated database, whose deposits would be reported twice", async () => {
+    const network = ledgerOfStrangers();
+    const accountKey = AccountKey.random();
+    await using old = await testEngine({ network });
+    await old.importAccount({ accountKey });
+    await using engine = await testEngine({ network });
+    const migrateCopy = async (name: string) => {
+      network.fund(accountKey.defaultSubaddress, [MOB]);
+      await synced(old, network);
+      await writeFullServiceDatabase(join(directory, name), old);
+      using wallet = readFullService(join(directory, name));
+      return await takeOver(engine, wallet);
+    };
+    expect(await migrateCopy("rehearsal.db")).toHaveLength(1);
+    await expect(migrateCopy("final.db")).rejects.toThrow(/scanned \d+, so both could report.*a new store/);
+  });
+
   test("lists only the deposits that full-service has not reported, even after a restart and an import", async () => {
     const network = ledgerOfStrangers();
     const accountKey = AccountKey.random();

@@ -7,6 +7,7 @@ import { monitorIdOf } from "../../api/mobilecoind/monitor.ts";
 import { Monitors } from "../../api/mobilecoind/monitors.ts";
 import { SpendAttempts } from "../../api/shared/proposals/spend-attempts.ts";
 import type { ServiceAccount, WalletEngine } from "../../model/engine.ts";
+import { WalletServiceError } from "../../model/error.ts";
 import { Progress } from "../../model/progress.ts";
 import type { ForeignAccount, ForeignMonitor, ForeignWallet } from "./source-wallet.ts";
 
@@ -61,7 +62,8 @@ export async function checkMigration(
  * an account, gift code or monitor that was removed after it was migrated.
  *
  * @returns The accounts that have not been removed, in their original order.
- * @throws WalletServiceError `SourceDamaged`, before anything is changed; any error from `WalletEngine.takeOver`.
+ * @throws WalletServiceError `SourceDamaged`, or `InvalidArgument` if the old software has scanned more blocks since the
+ * first call, before anything is changed; any error from `WalletEngine.takeOver`.
  */
 export async function takeOver(
   engine: WalletEngine,
@@ -73,6 +75,7 @@ export async function takeOver(
   for (const source of wallet.accounts)
     if ((await marks.get(`account ${source.id}`)) === undefined) unmigrated.push(source);
   await checkMigration({ accounts: unmigrated }, { logger });
+  await recordHeights(marks, wallet);
   await omitEarlierDeposits(engine, marks, unmigrated, wallet.monitors);
 
   const accounts = new Set<ServiceAccount>();
@@ -101,6 +104,30 @@ export async function takeOver(
     if (account !== undefined) accounts.add(account);
   }
   return [...accounts];
+}
+
+/**
+ * Stores how far the old software has scanned each item that has yet to be migrated. If it has scanned a migrated one
+ * further, both programs may report the same deposits, and only the operator knows which of them were credited.
+ */
+async function recordHeights(marks: Marks, { accounts, monitors }: ForeignWallet): Promise<void> {
+  const items = [
+    ...accounts.map(({ id, summary }) => ({ mark: `account ${id}`, blockCount: summary.blockCount })),
+    ...monitors.map((monitor) => ({ mark: nameMonitor(monitor).mark, blockCount: monitor.blockCount ?? 0n })),
+  ];
+  const unmigrated: typeof items = [];
+  for (const { mark, blockCount } of items) {
+    const recorded = await marks.get(`height of ${mark}`);
+    if ((await marks.get(mark)) === undefined) unmigrated.push({ mark, blockCount });
+    else if (recorded !== undefined && blockCount > BigInt(recorded)) {
+      throw new WalletServiceError(
+        "InvalidArgument",
+        `${mark} was migrated at ${recorded} blocks, but the old software has now scanned ${blockCount}, so both could report the same deposits: ` +
+          "if the first migration was a rehearsal, migrate into a new store; otherwise, start the service without --take-over",
+      );
+    }
+  }
+  for (const { mark, blockCount } of unmigrated) await marks.set(`height of ${mark}`, `${blockCount}`);
 }
 
 /** Stores which deposits the old software has found, before any account can report them. */
