@@ -90,10 +90,19 @@ describe.each([
 
   test("the latest description replaces the stored one", async () => {
     expect(await readReportId()).toBe("first");
-    respond = serve(describeNetwork("second"));
-    expect(await readReportId()).toBe("second");
+    const second = describeNetwork("second");
+    respond = serve(second);
+    expect(await readReportId({ moveToFog: second.fog })).toBe("second");
     respond = async () => new Response("", { status: 502 });
     expect(await readReportId()).toBe("second");
+  });
+
+  test("a description with another Fog is rejected, and does not replace the stored one", async () => {
+    await readReportId();
+    respond = serve(describeNetwork("second"));
+    await expect(open()).rejects.toMatchObject({ code: "StoredState", data: { reason: "otherFog" } });
+    respond = disconnect;
+    expect(await readReportId()).toBe("first");
   });
 
   test("a description serves only the account and the URL that stored it", async () => {
