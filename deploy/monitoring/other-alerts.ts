@@ -113,7 +113,7 @@ export const walletAlerts: AlertGroup = {
       lasting: "5m",
       severity: "critical",
       summary: "The wallet service {{ $labels.instance }} cannot find payments to {{ $value }} accounts",
-      todo: "These accounts have no Fog, another Fog than its network's, or too many subaddresses, and the service has no ledger to scan. Restart it with `--sync-ledger`, or with `--ledger-db` if another process syncs a ledger on its machine. Its log lists the affected accounts.",
+      todo: "These accounts have no Fog, a Fog other than its network's, or too many subaddresses, and the service has no ledger to scan. Restart it with `--sync-ledger`, or with `--ledger-db` if another process syncs a ledger on its machine. Its log lists the affected accounts.",
       example: { 'wallet_service_unserved_accounts{instance="s"}': "1x30" },
     },
     {

@@ -40,7 +40,7 @@ export function requireEarlierAddress({ dataDir, chainId }: WalletScope, address
   throw new UserError(
     `the import would change the account's address: it had ${describeFog(earlier.fogReportUrl)}, but would get ${now}`,
     {
-      advice: `to keep the address, ${keep}; to accept a new one, add --move-fog, and tell your payers; nothing was changed`,
+      advice: `to keep the address, ${keep}; to accept a new one, add --move-fog, and send the new address to your payers; nothing was changed`,
     },
   );
 }

@@ -1,5 +1,4 @@
-import { AccountKey, type FogInfo } from "@mobilecoin-ts/account";
-import { equalBytes } from "@mobilecoin-ts/crypto";
+import { AccountKey } from "@mobilecoin-ts/account";
 import {
   connectDevnet,
   DEVNET_CHAIN_ID,
@@ -19,7 +18,7 @@ import {
   type TransactionSigner,
 } from "@mobilecoin-ts/sdk";
 import { connectLedger, threadSigner } from "@mobilecoin-ts/sdk/files";
-import { formatFog } from "@mobilecoin-ts/sdk/internal";
+import { formatFog, isSameFogService } from "@mobilecoin-ts/sdk/internal";
 import {
   createDevnetCredentials,
   fetchDevnetCredentials,
@@ -27,7 +26,7 @@ import {
 } from "@mobilecoin-ts/sdk/internal/values";
 import { type ClientCredentials, grpcTransport } from "@mobilecoin-ts/service/client";
 import { deviceMemoMac, signerAccountId, syncTxos } from "@mobilecoin-ts/transaction/offline";
-import { basicAuthorization, ServiceUri } from "@mobilecoin-ts/wire";
+import { basicAuthorization } from "@mobilecoin-ts/wire";
 import { fogUrisOf, withFogUris } from "../network/fog-uris.ts";
 import { isDownloaded } from "../network/named-network.ts";
 import type { WalletOptions } from "../options/wallet-options.ts";
@@ -100,13 +99,6 @@ function findFog({ account: { key }, options }: AccessRequest) {
   return options.fog !== false && key instanceof AccountKey && key.fog?.reportUrl ? key.fog : undefined;
 }
 
-/** Returns whether two addresses use one Fog service. Several services can share a root key. */
-function isSameFog(a: FogInfo, b: FogInfo): boolean {
-  if (!equalBytes(a.authoritySpki, b.authoritySpki) || a.reportId !== b.reportId) return false;
-  const readHost = ({ reportUrl }: FogInfo) => new ServiceUri("fogReport", reportUrl).address.toLowerCase();
-  return a.reportUrl === b.reportUrl || readHost(a) === readHost(b);
-}
-
 function reportFogProblem({ terminal }: WalletScope) {
   return ({ message }: Error) => terminal.err.write(`Fog: ${message}\n`);
 }
@@ -171,7 +163,7 @@ function connectFog(network: Network, request: AccessRequest): FogAccess {
     });
   }
   // Another operator's view server has no records for the account, so it would report an empty balance.
-  if (fog && network.fog && options.fogView === undefined && !isSameFog(fog, network.fog)) {
+  if (fog && network.fog && options.fogView === undefined && !isSameFogService(fog, network.fog)) {
     throw new UserError(
       `the account "${account.name}" uses the Fog operator at ${formatFog(fog)}, but the network ${network.name} lists another one, at ${formatFog(network.fog)}`,
       {

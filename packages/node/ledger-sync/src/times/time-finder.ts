@@ -67,7 +67,7 @@ export class TimeFinder {
   readonly #trustsMajority: boolean;
   /** The archives that have exceeded `WAIT_MS`, each with the block that it lacked. */
   readonly #overdue = new Map<SignatureReader, { block: BlockCopy; until: number }>();
-  /** The slow archives for which a vote has waited in vain, each with the time until which it is not awaited again. */
+  /** The archives that have delayed a vote without changing its result, each with the time at which votes wait for it again. */
   readonly #slowUntil = new Map<SignatureReader, number>();
   /** The number of consecutive blocks without a time. */
   #misses = 0;

@@ -574,7 +574,7 @@ export interface Coverage {
    */
   block_count: string | null;
   /**
-   * False if payments may be missed, because the account has no Fog, another Fog than the one that the service trusts, or more subaddresses than the service can search.
+   * False if payments may be missed, because the account has no Fog, a Fog other than the one that the service trusts, or more subaddresses than the service can search.
    */
   tracks_all_addresses: boolean;
   /**

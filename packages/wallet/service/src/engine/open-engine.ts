@@ -3,7 +3,7 @@ import { type Clock, systemClock } from "@mobilecoin-ts/runtime";
 import type { Progress } from "@mobilecoin-ts/runtime/internal";
 import { type FogAccess, type LedgerAccess, openWallet, type TransactionSigner } from "@mobilecoin-ts/sdk";
 import { LedgerConnection, StoreAccess, threadSigner } from "@mobilecoin-ts/sdk/files";
-import { requireCompleteWrapper } from "@mobilecoin-ts/sdk/internal";
+import { NO_FOG, requireCompleteWrapper } from "@mobilecoin-ts/sdk/internal";
 import type { LedgerTransport } from "@mobilecoin-ts/sdk/ledger-device";
 import { type Logger, silentLogger } from "@mobilecoin-ts/service";
 import { MAX_INPUTS } from "@mobilecoin-ts/transaction";
@@ -78,8 +78,6 @@ export interface EngineOptions {
   /** Receives the progress of migrations and of rebuilding tables. */
   readonly logger?: Logger;
 }
-
-const NO_FOG = { reportUrl: "", reportId: "", authoritySpki: new Uint8Array(0) };
 
 /**
  * Opens the engine on a database that has the current schema, resumes pending payments, and starts scanning blocks. Only

@@ -48,7 +48,7 @@ export interface NewOptions extends AccountOptions {
 export interface ImportOptions extends NewOptions, DeviceOptions {
   readonly since?: string | bigint;
   readonly fogOnly?: boolean;
-  /** Whether the account may get another address than it had when it was removed. */
+  /** Whether an account that was removed earlier may get a new address. */
   readonly moveFog?: boolean;
   readonly ledgerDevice?: boolean;
   readonly deviceFog?: boolean;

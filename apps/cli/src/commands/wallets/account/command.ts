@@ -105,7 +105,7 @@ export function addAccountCommands(program: Command, context: CommandContext): v
     .addOption(fogOnlyOption().conflicts("ledgerDevice"))
     .option(
       "--move-fog",
-      "accept another Fog, and so another address, than the account had when it was removed from this data directory",
+      "accept a new address, if the account had a different Fog when it was removed from this data directory",
     )
     .option(
       "--index <n>",

@@ -9,7 +9,7 @@ import { f, message } from "@mobilecoin-ts/wire";
 import { ACCOUNT_STATE, readRecoveryCount, recordIdOf } from "../../account/state/account-records.ts";
 import { decodeStoredState, isDamagedState } from "../../account/state/stored-state.ts";
 import { SdkError } from "../../error.ts";
-import { formatFog } from "../../network/format-fog.ts";
+import { formatFog, NO_FOG } from "../../network/address-fog.ts";
 import type { FogAccess, LedgerAccess } from "../../network/ledger-access.ts";
 import type { AccountKeys } from "../../signing/account-keys.ts";
 import type { WalletRecords } from "../../store/wallet-records.ts";
@@ -29,8 +29,6 @@ const addressFogCodec = message<AddressFog>("AddressFog", {
   authoritySpki: f.bytes(3),
   neededRecovery: f.uint64(4),
 });
-
-const NO_FOG: FogInfo = { reportUrl: "", reportId: "", authoritySpki: new Uint8Array(0) };
 
 export interface FogBindingOptions {
   readonly records: WalletRecords;
@@ -108,11 +106,13 @@ function isSameFog(a: FogInfo, b: FogInfo): boolean {
 function otherFog(bound: FogInfo | undefined, fog: FogInfo): SdkError {
   const previous = bound === undefined ? "another Fog" : formatFog(bound);
   const destination =
-    fog === NO_FOG ? '{ reportUrl: "", reportId: "", authoritySpki: new Uint8Array() }' : "network.fog";
+    fog === NO_FOG
+      ? '{ reportUrl: "", reportId: "", authoritySpki: new Uint8Array() }'
+      : "the `fog` of the app's built-in description";
   return new SdkError(
     "StoredState",
     `the store's address names ${previous}, but it was opened with ${formatFog(fog)}, which would change the address ` +
-      `and hide payments to the old one; correct the network description, or pass \`moveToFog: ${destination}\` to change the address on purpose`,
+      `and hide payments to the old one; correct the network description, or pass ${destination} as \`moveToFog\` to change the address on purpose`,
     { data: { reason: "otherFog" } },
   );
 }

@@ -1,5 +1,5 @@
 import { AccountKey, DEFAULT_SUBADDRESS, type FogInfo } from "@mobilecoin-ts/account";
-import { equalBytes } from "@mobilecoin-ts/crypto";
+import { isSameFogService } from "@mobilecoin-ts/sdk/internal";
 import { base64 } from "@scure/base";
 import type { AccountOptions, ServiceAccount } from "../../model/engine.ts";
 import { WalletServiceError } from "../../model/error.ts";
@@ -14,14 +14,10 @@ export function isInvisibleToFog({ keys, mainAddress }: AddressOwner): boolean {
   return keys instanceof AccountKey && mainAddress.fogReportUrl === "";
 }
 
-/** Returns whether a full account's addresses name another Fog than the network's, which has no records of its payments. */
+/** Returns whether a full account's addresses name a Fog other than the network's, which has no records of its payments. */
 export function namesOtherFog(keys: AccountKeys, networkFog: FogInfo | undefined): boolean {
   if (!(keys instanceof AccountKey) || keys.fog === undefined || networkFog === undefined) return false;
-  const findServer = ({ reportUrl }: FogInfo) => URL.parse(reportUrl)?.host.replace(/:443$/, "");
-  if (findServer(keys.fog) !== findServer(networkFog)) return true;
-  return (
-    keys.fog.reportId !== networkFog.reportId || !equalBytes(keys.fog.authoritySpki, networkFog.authoritySpki)
-  );
+  return !isSameFogService(keys.fog, networkFog);
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
  * An account assigns its next address only while nothing suggests that a customer already has it. A restore and a payment
  * to an unassigned address both put the next index in doubt, and only the operator's statement ends that doubt. A service
- * cannot tell a restart from a start on a snapshot, so it looks for such payments after every start, as after an import.
+ * may have been started from a snapshot, so it scans for such payments after every start and every import.
  *
  * The ledger does not show an address that was never paid, so an unmarked copy or an import can still repeat one.
  */
@@ -39,7 +39,7 @@ interface Context {
 export class NextIndex {
   readonly #account: Account;
   readonly #context: Context;
-  /** Whether this process has created the account or was told its next index, so that no copy of the store can be newer. */
+  /** Whether the account was created, or its next index was specified, since this process started. It then needs no scan. */
   #isStated = false;
   #isScanned = false;
 

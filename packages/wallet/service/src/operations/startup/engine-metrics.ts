@@ -28,13 +28,13 @@ export function observeEngine(engine: WalletEngine, metrics: MetricsRegistry, lo
   });
   metrics.gauge({
     name: `${PREFIX}_unserved_accounts`,
-    help: "Accounts whose payments may not be found, because they have no Fog, another Fog than the network's, or too many subaddresses",
+    help: "Accounts whose payments may not be found, because they have no Fog, a Fog other than the network's, or too many subaddresses",
     collect: (gauge) => gauge.set(status().unservedAccountIds.length),
   });
   for (const account of status().unservedAccountIds) {
     logger.error(
       { account },
-      "this account has no Fog, another Fog than the network description, or too many subaddresses, so payments to it may not be found; check --network, or start the service with --ledger-db",
+      "this account has no Fog, a Fog other than the network's, or too many subaddresses, so payments to it may not be found; check --network, or start the service with --ledger-db",
     );
   }
   metrics.gauge({

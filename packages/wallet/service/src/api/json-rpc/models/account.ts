@@ -86,7 +86,7 @@ export const coverageModel = model(
     ),
     tracksAllAddresses: described(
       bool,
-      "False if payments may be missed, because the account has no Fog, another Fog than the one that the service trusts, or more subaddresses than the service can search.",
+      "False if payments may be missed, because the account has no Fog, a Fog other than the one that the service trusts, or more subaddresses than the service can search.",
     ),
     hasMissingRecords: described(
       bool,
